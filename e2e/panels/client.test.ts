@@ -148,3 +148,27 @@ test('a value keeps its lines', async ({ playground, page }) => {
   await expect(page.locator('.key-table').getByRole('cell').first()).toHaveText('a⏎b⏎c');
   await expect(page.locator('.log-card')).toContainText('a⏎b⏎c');
 });
+
+test('a copy of the command has the password that the panel hides', async ({
+  playground,
+  page,
+}) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await playground.openCluster(7);
+  await playground.type(
+    'etcdctl user add root:pw; etcdctl user grant-role root root; etcdctl auth enable',
+  );
+  await playground.openRequests();
+  const login = playground.requestForm.getByLabel('Run commands as');
+  const command = page.locator('.request-command');
+  const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
+  await login.fill('root:pw');
+  await command.click({ clickCount: 3 });
+  await expect(command).toContainText('--user=root:*** put');
+  await expect(playground.requestForm.getByText('root:***')).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+c');
+  await expect.poll(clipboard).toMatch(/^etcdctl .*--user=root:pw put fruit fig/);
+  await login.fill('ann:other');
+  await page.locator('.request-preview').getByRole('button').click();
+  await expect.poll(clipboard).toContain('--user=ann:other put');
+});

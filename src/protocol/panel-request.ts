@@ -34,6 +34,8 @@ export interface PanelRequest {
   readonly input: RequestInput;
   /** The members at its endpoints. */
   readonly members: readonly string[];
+  /** The name that the panel logged in with, or '' for none. Absent in older checkpoints. */
+  readonly user?: string;
   readonly stdout: string;
   readonly stderr: string;
   /** The number of keys that a get with a prefix returned. Absent in older checkpoints. */

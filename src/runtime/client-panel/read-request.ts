@@ -6,6 +6,7 @@ import type { Process } from '#sim/state/client.ts';
 import { memberAt } from '#sim/state/endpoint.ts';
 import type { SimMember } from '#sim/state/sim-member.ts';
 import { commandLineOf, type EtcdctlCommand } from '#terminal/command-line.ts';
+import { splitLogin } from '#base/text/login.ts';
 import { textStart } from '#base/text/shorten.ts';
 
 /** More than the page shows of a value. */
@@ -49,6 +50,7 @@ export function readRequest(
   if (command === undefined || (!isPanelProcess(name) && !isPlain(command, env))) return undefined;
   const input = inputOf(command, env);
   if (input === undefined) return undefined;
+  const login = command.flags['user'];
   return {
     id: processNumber(name),
     terminal: terminalOf(name),
@@ -56,6 +58,7 @@ export function readRequest(
     members: command.endpoints.flatMap(
       (endpoint) => slots[memberAt(slots, endpoint) - 1]?.name ?? [],
     ),
+    ...(isPanelProcess(name) && { user: typeof login === 'string' ? splitLogin(login).name : '' }),
     stdout: '',
     stderr: '',
     events: [],

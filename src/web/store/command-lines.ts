@@ -32,14 +32,19 @@ const etcdctlHead = (clientUrls: readonly string[], login: string): readonly str
 
 export type LoginRequest = RequestInput & { readonly login?: string };
 
+/** Returns the flags for the options of the request form. */
+export const optionFlags = (input: RequestInput): readonly string[] => [
+  ...(input.method !== 'put' && input.prefix ? ['--prefix'] : []),
+  ...(input.method === 'get' && input.serializable === true ? ['--consistency=s'] : []),
+];
+
 /** Builds the etcdctl command that sends a request to the first of `clientUrls` that is up. */
 export function requestLine(input: LoginRequest, ...clientUrls: readonly string[]): string {
   const head = [...etcdctlHead(clientUrls, input.login ?? ''), input.method];
   const words = input.method === 'put' ? [input.key, input.value] : [input.key];
   const quoted = words.map((word) => (word === '' ? "''" : quoteWord(word)));
   const flags = [
-    ...(input.method !== 'put' && input.prefix ? ['--prefix'] : []),
-    ...(input.method === 'get' && input.serializable === true ? ['--consistency=s'] : []),
+    ...optionFlags(input),
     // The default output format omits the revisions of events.
     ...(input.method === 'watch' ? ['-w', 'json'] : []),
   ];

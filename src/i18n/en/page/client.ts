@@ -46,6 +46,7 @@ export const englishClient = {
   toLeader: 'to the leader',
   toAny: 'to the cluster',
   to: (member: string) => `to ${member}`,
+  sentTo: (member: string) => `Sent earlier, to ${member}:`,
   prefix: 'Prefix',
   prefixHelp: 'Match every key that starts with this text',
   consistency: 'Consistency',
@@ -53,6 +54,8 @@ export const englishClient = {
     label: 'Run commands as',
     placeholder: 'name:password',
     incomplete: 'Enter a name, a colon and a password. Until then, commands have no user.',
+    user: (name: string) => `as ${name}`,
+    nobody: 'without a user',
   },
   reads: { linearizable: 'Linearizable', serializable: 'Serializable' },
   readHelp: {

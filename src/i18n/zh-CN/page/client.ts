@@ -44,6 +44,7 @@ export const chineseClient: typeof englishClient = {
   toLeader: '发往领导者',
   toAny: '发往集群',
   to: (member) => `发往 ${member}`,
+  sentTo: (member) => `之前发往 ${member} 的请求：`,
   prefix: '前缀',
   prefixHelp: '匹配所有以此开头的键',
   consistency: '一致性',
@@ -51,6 +52,8 @@ export const chineseClient: typeof englishClient = {
     label: '执行命令的用户',
     placeholder: '用户名:密码',
     incomplete: '请输入用户名、英文冒号和密码。在此之前，命令不带用户。',
+    user: (name) => `（用户 ${name}）`,
+    nobody: '（不带用户）',
   },
   reads: { linearizable: '线性一致', serializable: '可串行化' },
   readHelp: {

@@ -1,9 +1,11 @@
 /** The form that sends a request. Its contents are kept in the store. */
 
-import type { JSX } from 'react';
+import type { ClipboardEvent, JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { maskLine } from '#base/text/mask-passwords.ts';
 import { quorumAdvice } from '#web/features/client/quorum-advice.ts';
 import { Button } from '#web/shared/components/Button.tsx';
+import { CopyIcon } from '#web/shared/components/CopyIcon.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { RunAsField } from '#web/shared/components/RunAsField.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
@@ -21,6 +23,7 @@ import {
   useMessages,
   usePage,
 } from '#web/shared/hooks/playground-context.ts';
+import { useCopy } from '#web/shared/hooks/use-copy.ts';
 import { inputOf, previewOf } from '#web/features/client/request-draft.ts';
 import { sendAndSuggest } from '#web/features/client/suggested-value.ts';
 import { ValueInput } from '#web/shared/components/ValueInput.tsx';
@@ -118,6 +121,39 @@ function RangeOptions({ draft }: { readonly draft: RequestDraft }): JSX.Element 
   );
 }
 
+/** Shows a command without its password, but copies it whole, so that the copy works. */
+function MaskedCommand({ line }: { readonly line: string }): JSX.Element {
+  const { controls } = useMessages();
+  const { copy, copied } = useCopy();
+  const shown = maskLine(line);
+  const copySelection = (event: ClipboardEvent): void => {
+    const selected = String(getSelection());
+    if (shown === line || !selected.includes(shown)) return;
+    event.clipboardData.setData(
+      'text/plain',
+      selected.replace(shown, () => line),
+    );
+    event.preventDefault();
+  };
+  return (
+    <Row align="baseline" className="client-item" onCopy={copySelection}>
+      <code className="request-command">
+        <CommandLine line={shown} />
+      </code>
+      {shown !== line && (
+        <Button
+          variant="link"
+          size="inline"
+          aria-label={controls.copyLine}
+          onClick={() => copy(line)}
+        >
+          <CopyIcon done={copied === line} />
+        </Button>
+      )}
+    </Row>
+  );
+}
+
 /** The etcdctl command that the form would run, and notes about its consistency and target. */
 function RequestPreview(): JSX.Element {
   const messages = useMessages();
@@ -134,9 +170,7 @@ function RequestPreview(): JSX.Element {
   const warning = advice ?? (member && problem && client.warnings[problem](member));
   return (
     <Stack gap={2} className="request-preview">
-      <code className="request-command">
-        <CommandLine line={line} />
-      </code>
+      <MaskedCommand line={line} />
       {method === 'get' && (
         <p className="quiet">
           <JargonText text={client.readHelp[serializable ? localRead : 'linearizable']} />

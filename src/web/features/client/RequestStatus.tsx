@@ -8,6 +8,7 @@ import { JargonText } from '#web/shared/glossary/GlossaryText.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
 import { decidingMember } from '#web/store/actions/takeover-actions.ts';
+import { isAuthEnabled } from '#web/store/run-as.ts';
 import { gistOf } from '#web/features/client/request-gist.ts';
 import { resultOf } from '#web/features/client/request-result.ts';
 
@@ -27,6 +28,14 @@ export function DecisionNote(): JSX.Element | false {
   const { transport } = useMessages();
   const member = useAppState(decidingMember);
   return member !== undefined && <p>{transport.needsDecision(member)}</p>;
+}
+
+/** Names the user that sent a request, since the form may have a different one by now. */
+export function SentAs({ request: { user } }: Props): JSX.Element | false {
+  const { runAs } = useMessages().client;
+  const hasAuth = useAppState(isAuthEnabled);
+  if (user === undefined || (user === '' && !hasAuth)) return false;
+  return <span className="quiet"> {user === '' ? runAs.nobody : runAs.user(user)}</span>;
 }
 
 export function Progress({ request }: Props): JSX.Element {
@@ -88,8 +97,9 @@ export function Result({ request }: Props): JSX.Element {
     );
   const fact = request.record?.fact;
   const outdated = fact?.type === 'read-stale' ? fact : undefined;
+  const hasKeys = result.type === 'keys' && result.text !== '';
   // The dock may show only two lines, and the second belongs to the first key.
-  const isListFirst = isDocked && result.type === 'keys';
+  const isListFirst = isDocked && hasKeys;
   const source = progress !== undefined && (
     <span className="quiet">
       {input.method === 'get' && `${isListFirst ? '' : ' · '}${client.from(progress.member)}`}
@@ -106,7 +116,7 @@ export function Result({ request }: Props): JSX.Element {
         )}
       </strong>
       {!isListFirst && source}
-      {result.type === 'keys' && <pre>{result.text}</pre>}
+      {hasKeys && <pre>{result.text}</pre>}
       {isListFirst && result.isPartial && <p>{client.partialKeys}</p>}
       {isListFirst && source}
       {outdated !== undefined && (

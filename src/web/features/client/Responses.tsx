@@ -4,6 +4,7 @@ import { useState, type JSX } from 'react';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import type { PanelRequest } from '#protocol/panel-request.ts';
+import { requestTarget } from '#web/store/requests/request-target.ts';
 import {
   counterpartOf,
   isFailedWrite,
@@ -14,7 +15,13 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
-import { PausedNote, Progress, Result, WhyLink } from '#web/features/client/RequestStatus.tsx';
+import {
+  PausedNote,
+  Progress,
+  Result,
+  SentAs,
+  WhyLink,
+} from '#web/features/client/RequestStatus.tsx';
 import { requestGist, shortRequestLabel } from '#web/features/client/request-gist.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { isPast } from '#web/features/timeline/is-past.ts';
@@ -47,6 +54,7 @@ function Response({ request, isBrief }: ResponseProps): JSX.Element {
     <Row as="li" align="baseline" className="client-item">
       <div>
         <code>{shortRequestLabel(input)}</code>
+        <SentAs request={request} />
         <span aria-hidden="true"> → </span>
         {isRunning(request) ? <Progress request={request} /> : <Ending request={request} />}
       </div>
@@ -56,6 +64,19 @@ function Response({ request, isBrief }: ResponseProps): JSX.Element {
         </Button>
       )}
     </Row>
+  );
+}
+
+/** Names a request's member if the form above it would now send that request elsewhere. */
+function OtherEndpoint({ request }: { readonly request: PanelRequest }): JSX.Element | false {
+  const { client } = useMessages();
+  const target = useAppState(
+    ({ frame, endpoint }) =>
+      frame && requestTarget(frame, request.input, endpoint).members[0]?.name,
+  );
+  const member = request.progress?.member ?? request.members[0];
+  return (
+    member !== undefined && member !== target && <p className="quiet">{client.sentTo(member)}</p>
   );
 }
 
@@ -99,6 +120,7 @@ export function Responses({ omitsEarlier }: { readonly omitsEarlier: boolean }):
   const list = useReveal<HTMLUListElement>([sent, finished?.id].join());
   return (
     <>
+      {listed[0] !== undefined && !isDocked && <OtherEndpoint request={listed[0]} />}
       <Row align="baseline" className="client-responses client-item">
         <ul ref={list} aria-label={client.responses} aria-live="polite">
           {listed.map((request) => (

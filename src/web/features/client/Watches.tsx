@@ -9,7 +9,7 @@ import { useActions, useAppState, useMessages } from '#web/shared/hooks/playgrou
 import { useClientDock } from '#web/shared/hooks/use-client-dock.ts';
 import { useMedia } from '#web/shared/hooks/use-media.ts';
 import { NARROW } from '#web/shared/styles/breakpoints.ts';
-import { Reason, WhyLink } from '#web/features/client/RequestStatus.tsx';
+import { Reason, SentAs, WhyLink } from '#web/features/client/RequestStatus.tsx';
 import { resultOf, shortened } from '#web/features/client/request-result.ts';
 import { useShownRequests } from '#web/features/client/use-shown-requests.ts';
 import { watchWaitOf } from '#web/features/client/watch-wait.ts';
@@ -113,6 +113,7 @@ function Watch({ watch, showsAllEvents }: Props & ListProps): JSX.Element {
             {shortened(input.key, KEY_MAX)}
             {isPrefix(watch) && '*'}
           </code>
+          <SentAs request={watch} />
           {member !== undefined && <span className="quiet"> · {member}</span>}
           {latest !== undefined && (
             <>

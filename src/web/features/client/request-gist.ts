@@ -4,14 +4,18 @@ import type { LocaleMessages } from '#i18n/en/page.ts';
 import type { PanelRequest, RequestInput } from '#protocol/panel-request.ts';
 import type { FailureKind } from '#protocol/request-record.ts';
 import { resultOf, shortened, type RequestResult } from '#web/features/client/request-result.ts';
+import { optionFlags } from '#web/store/command-lines.ts';
 
 const LABEL_MAX = 40;
 
-export const requestLabel = (input: RequestInput): string =>
+const withoutFlags = (input: RequestInput): string =>
   `${input.method} ${input.key}${input.method === 'put' ? ` ${input.value}` : ''}`;
 
+export const requestLabel = (input: RequestInput): string =>
+  [withoutFlags(input), ...optionFlags(input)].join(' ');
+
 export const shortRequestLabel = (input: RequestInput): string =>
-  shortened(requestLabel(input), LABEL_MAX);
+  [shortened(withoutFlags(input), LABEL_MAX), ...optionFlags(input)].join(' ');
 
 const lastClause = (error: string): string => error.replace(/^.*: /, '');
 

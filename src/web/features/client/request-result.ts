@@ -63,7 +63,10 @@ export function resultOf(request: PanelRequest): RequestResult {
   const lines = printed(stdout);
   if (input.method === 'del') return { type: 'deleted', count: Number(lines[0]) };
   if (input.method !== 'get') return { type: 'ok' };
-  if (lines.length === 0) return { type: 'no-key' };
+  if (lines.length === 0)
+    return input.prefix
+      ? { type: 'keys', text: '', count: 0, isPartial: false }
+      : { type: 'no-key' };
   if (!input.prefix) return { type: 'value', text: shortened(lines.slice(1).join('\n')) };
   const whole = lines.join('\n');
   const text = shortened(whole);

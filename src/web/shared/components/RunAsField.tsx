@@ -1,6 +1,7 @@
 /** The user of the Client panel and the Data tab. It appears only while authentication is on. */
 
 import type { JSX } from 'react';
+import { maskPasswords } from '#base/text/mask-passwords.ts';
 import { VERBATIM } from '#web/shared/components/verbatim.ts';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
 import { isAuthEnabled, loginOf } from '#web/store/run-as.ts';
@@ -21,14 +22,19 @@ export function RunAsField({
     <div className="run-as">
       <label>
         <span>{messages.label}</span>
-        <input
-          aria-label={messages.label}
-          className="mono"
-          value={text}
-          placeholder={messages.placeholder}
-          {...VERBATIM}
-          onChange={({ target }) => setRunAs(target.value)}
-        />
+        <span className="run-as-login">
+          <input
+            aria-label={messages.label}
+            className="mono"
+            value={text}
+            placeholder={messages.placeholder}
+            {...VERBATIM}
+            onChange={({ target }) => setRunAs(target.value)}
+          />
+          {!isIncomplete && text !== '' && (
+            <code aria-hidden="true">{maskPasswords(['etcdctl', '--user', text]).at(-1)}</code>
+          )}
+        </span>
       </label>
       {isIncomplete && <p className="quiet">{messages.incomplete}</p>}
       {note !== undefined && <p className="quiet">{note}</p>}

@@ -1,5 +1,6 @@
 /** Actions for the Client panel. */
 
+import { splitLogin } from '#base/text/login.ts';
 import { REQUEST_TERMINAL } from '#base/text/request-terminal.ts';
 import type { RequestInput } from '#protocol/panel-request.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
@@ -56,6 +57,7 @@ export function requestActions({ env, store, send }: ActionContext) {
         terminal,
         input,
         members: target.members.map(({ name }) => name),
+        user: splitLogin(sent.login).name,
         after: frame.requests?.list.at(-1)?.id ?? 0,
         branch: currentBranch(branches) ?? 0,
         at: Math.floor(frame.now),
