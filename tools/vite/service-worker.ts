@@ -155,8 +155,9 @@ self.addEventListener('install', (event) => {
   event.waitUntil(navigator.locks.request(CACHE, completeCache));
 });
 
-// Claiming lets the lazily loaded parts work offline during the first visit.
-self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
+// Claiming lets the lazily loaded parts work offline during the first visit. Activation must not
+// wait for it: downloads wait for activation, and Firefox's claim waits for every busy worker.
+self.addEventListener('activate', () => void self.clients.claim());
 
 // Each page reports its version. See src/web/app/offline-copy.ts.
 self.addEventListener('message', (event) => {
