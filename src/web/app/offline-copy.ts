@@ -1,6 +1,6 @@
 /** Registers the service worker (tools/vite/service-worker.ts) and checks for updates. */
 
-import { isDiverted, siteUrl } from '#web/app/offline-caches.ts';
+import { cacheName, isDiverted, siteUrl } from '#web/app/offline-caches.ts';
 import type { UpdateStatus } from '#web/store/state.ts';
 
 const CHECK_MILLIS = 60 * 60 * 1000;
@@ -47,6 +47,12 @@ function repeatTakeover(worker: ServiceWorker): void {
   }, TAKEOVER_MILLIS);
 }
 
+/** Opening a cache would create it, even after "Delete all stored data". */
+async function countCachedFiles(): Promise<number> {
+  if (!(await caches.has(cacheName()))) return 0;
+  return (await (await caches.open(cacheName())).keys()).length;
+}
+
 async function register(version: string): Promise<void> {
   const workers = navigator.serviceWorker;
   if (workers.controller === null)
@@ -64,7 +70,7 @@ async function register(version: string): Promise<void> {
       if (registration.active !== null) setStatus('checking');
       if (next.state === 'installed') repeatTakeover(next);
       // A message would keep the old worker busy, which delays its replacement.
-      return next.addEventListener('statechange', report, { once: true });
+      return next.addEventListener('statechange', onStateChange, { once: true });
     }
     // The controller may belong to a site further up the path.
     if (workers.controller !== null && workers.controller === registration.active)
@@ -72,6 +78,16 @@ async function register(version: string): Promise<void> {
     else endCheck();
   };
   const report = (): void => void reportVersion().catch(endCheck);
+  let filesAtCheck = 0;
+  // Firefox ends an installation after 60 seconds, so a slow connection needs several. A report
+  // between them would let the old worker delete the new files.
+  const resumeOrReport = async ({ state }: ServiceWorker): Promise<void> => {
+    if (state === 'redundant' && (await countCachedFiles()) > filesAtCheck) await check();
+    else report();
+  };
+  function onStateChange(this: ServiceWorker): void {
+    resumeOrReport(this).catch(report);
+  }
   workers.addEventListener('controllerchange', report);
   workers.addEventListener('message', ({ data }) => {
     if (data === 'outdated') setStatus('ready');
@@ -86,6 +102,7 @@ async function register(version: string): Promise<void> {
   // Browsers check only when the page is idle, which is rare here.
   const check = async (): Promise<void> => {
     checkedAt = Date.now();
+    filesAtCheck = await countCachedFiles().catch(() => 0);
     if (await update().then(() => false, isHostDiverting)) setStatus('diverted');
     else if (status === 'diverted') setStatus('none');
     report();
