@@ -201,7 +201,10 @@ export async function buildIndex(): Promise<SearchIndex> {
     tokenize: (text, field = '') =>
       field === 'names'
         ? text.split('\n').map(nameWord)
-        : [...indexedWords(text, SHORT_FIELDS.has(field)), ...meaningsOf(text)],
+        : [
+            ...indexedWords(text, SHORT_FIELDS.has(field)),
+            ...meaningsOf(text).map(({ word }) => word),
+          ],
   });
   const allHints = await readHints();
   for (const [id, { topic, terms: taught = [], keywords, text, steps = [] }] of entries.entries()) {

@@ -73,6 +73,21 @@ describe('the search index', () => {
     },
   );
 
+  it.each([
+    ['two servers that both think they lead', 'two-leaders'],
+    ['both nodes believe they are the leader', 'two-leaders'],
+    ['a pair of servers both acting as primary', 'two-leaders'],
+    ['两台服务器都认为自己是领导者', 'two-leaders'],
+    ['两个节点都觉得自己是老大', 'two-leaders'],
+    ['主节点挂了怎么办', 'leader-killed'],
+  ])('lists the topic whose title "%s" restates first', (query, address) => {
+    expect(firstThree(query)[0]).toBe(address);
+  });
+
+  it('does not take the 服务 in 服务器 for service discovery', () => {
+    expect(firstThree('最少要几台服务器活着')[0]).toBe('quorum');
+  });
+
   // A regression test: the hints were tuned on these queries, so it does not measure accuracy.
   // Model-labelled. An address without a section stands for all sections of its page.
   it('still answers five in six of the queries that it was tuned on', () => {

@@ -29,5 +29,8 @@ export const synonyms: Synonyms = {
   student: 'student, pupil, classmate',
   homework: 'homework, assignment, exercise',
   picture: 'picture, image, screenshot',
+  two: 'two, 2, both, pair, couple, dual',
+  several: 'several, multiple, more than one',
+  believe: 'believe, think, thought, assume, convinced',
   rewind: 'rewind, go back, undo',
 };

@@ -27,5 +27,8 @@ export const synonyms: Synonyms = {
   student: '学生，同学',
   homework: '作业，练习',
   picture: '图片，截图',
+  two: '两个，两台，两边，俩，2',
+  several: '多个，多台，好几个',
+  believe: '认为，以为，觉得',
   rewind: '回退，倒回，倒退，撤销',
 };

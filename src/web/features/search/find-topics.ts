@@ -1,10 +1,10 @@
 /** Ranks the lessons, examples, puzzles, terms and sections of the manual for a query. */
 
 import { elementAt } from '#base/assert.ts';
-import { meaningFinder } from '#web/features/search/meanings.ts';
+import { covers, meaningFinder } from '#web/features/search/meanings.ts';
 import type { SearchIndex, Topic, TopicKind } from '#web/features/search/search-index.ts';
 import { openWords, type Hit } from '#web/features/search/word-search.ts';
-import { isChinese, nameWord, queryWords } from '#web/features/search/words.ts';
+import { isChinese, nameWord, queryWords, storedForm } from '#web/features/search/words.ts';
 
 export interface FoundTopic extends Topic {
   readonly id: number;
@@ -33,6 +33,8 @@ const KIND_WEIGHTS: Readonly<Record<TopicKind, number>> = {
 const REFERENCE_WEIGHT = 0.4;
 /** A title that has every word is probably the one that is being typed. */
 const TITLE_WEIGHT = 4;
+/** A query that says all that a title says, in any words, is probably about that topic. */
+const RESTATED_WEIGHT = 2.5;
 const SYNONYM_WEIGHT = 0.7;
 /** Chinese words that share a character are often related. */
 const CHARACTER_WEIGHT = 0.3;
@@ -43,6 +45,10 @@ interface Match {
   readonly hits: Hit[];
   /** How many of the query's words and synonyms the topic has. */
   count: number;
+  /** How many of those words only repeat a synonym that is counted too. */
+  repeats: number;
+  /** The query's words and meanings that the title has. */
+  readonly inTitle: string[];
   sum: number;
 }
 
@@ -70,36 +76,68 @@ export async function openIndex(index: SearchIndex): Promise<FindTopics> {
   const { topics } = index;
   const searchWord = await openWords(index);
   const meaningsOf = meaningFinder(index.synonyms);
+  /** Returns a text's meanings, and its words that have none. */
+  const ideasOf = (text: string): readonly string[] => {
+    const meanings = meaningsOf(text);
+    const others = queryWords(text).filter((word) => !meanings.some((each) => covers(each, word)));
+    return [...meanings.map(({ word }) => word), ...others.map(storedForm)];
+  };
   return (query) => {
     const words = distinct(queryWords(query));
+    const meanings = meaningsOf(query);
     const matches = new Map<number, Match>();
-    const add = ({ id, score }: Hit, weight: number, count: number): Match => {
-      const match = matches.get(id) ?? { id, hits: [], count: 0, sum: 0 };
+    const add = (word: string, hit: Hit, weight: number, count: number): Match => {
+      const { id } = hit;
+      const match = matches.get(id) ?? { id, hits: [], count: 0, repeats: 0, sum: 0, inTitle: [] };
       matches.set(id, match);
-      match.sum += score * weight;
+      match.sum += hit.score * weight;
       match.count += count;
+      if (isInTitle(hit)) match.inTitle.push(storedForm(word));
       return match;
     };
     const addAll = (others: readonly string[], weight: number, count: number): void => {
-      for (const word of others) for (const hit of searchWord(word, false)) add(hit, weight, count);
+      for (const word of others)
+        for (const hit of searchWord(word, false)) add(word, hit, weight, count);
     };
-    for (const word of words)
-      for (const hit of searchWord(word, true)) add(hit, 1, 1).hits.push(hit);
-    addAll(distinct(meaningsOf(query)), SYNONYM_WEIGHT, 1);
+    for (const word of words) {
+      const hits = searchWord(word, true);
+      const meaning = meanings.find((each) => covers(each, word));
+      const synonymous = new Set(meaning && searchWord(meaning.word, false).map(({ id }) => id));
+      // "Server" is rare only because most topics say "member", so it tells little about a topic.
+      const weight = synonymous.size > hits.length ? Math.sqrt(hits.length / synonymous.size) : 1;
+      for (const hit of hits) {
+        const match = add(word, hit, weight, 1);
+        match.hits.push(hit);
+        if (synonymous.has(hit.id)) match.repeats++;
+      }
+    }
+    addAll(distinct(meanings.map(({ word }) => word)), SYNONYM_WEIGHT, 1);
     // "Read index" also finds "ReadIndex".
     if (words.length > 1) addAll([words.join('')], 1, words.length);
     const pairs = words.filter((word) => isChinese(word) && word.length > 1);
     addAll(distinct(pairs.join('')), CHARACTER_WEIGHT, 0);
 
     const exact = new Set(searchWord(nameWord(query), false).map(({ id }) => id));
-    // This is MiniSearch's own formula, applied to the cached hits of each word.
-    const scoreOf = ({ id, hits, sum, count }: Match): number => {
-      const isTitled = !exact.has(id) && hits.length === words.length && hits.every(isInTitle);
-      return sum * count * (isTitled ? TITLE_WEIGHT : 1) * weightOf(elementAt(topics, id));
+    const titleWeight = ({ id, hits, inTitle }: Match): number => {
+      if (exact.has(id)) return 1;
+      if (hits.length === words.length && hits.every(isInTitle)) return TITLE_WEIGHT;
+      const isRestated =
+        inTitle.length > 1 &&
+        Object.values(elementAt(topics, id).title)
+          .map(ideasOf)
+          .some((ideas) => ideas.length > 1 && ideas.every((idea) => inTitle.includes(idea)));
+      return isRestated ? RESTATED_WEIGHT : 1;
     };
+    // This is MiniSearch's own formula, applied to the cached hits of each word.
+    const scoreOf = (match: Match): number =>
+      match.sum *
+      (match.count - match.repeats) *
+      titleWeight(match) *
+      weightOf(elementAt(topics, match.id));
     return [...matches.values()]
       .filter(({ count }) => count >= words.length * SHARE_MIN)
-      .sort((a, b) => Number(exact.has(b.id)) - Number(exact.has(a.id)) || scoreOf(b) - scoreOf(a))
+      .map((match) => ({ ...match, score: scoreOf(match) }))
+      .sort((a, b) => Number(exact.has(b.id)) - Number(exact.has(a.id)) || b.score - a.score)
       .slice(0, TOPICS_MAX)
       .map(({ id, hits }) => {
         const topic = elementAt(topics, id);

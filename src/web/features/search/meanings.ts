@@ -5,12 +5,19 @@
 
 import { unitsOf } from '#web/features/search/words.ts';
 
-/** Returns the word for each phrase of a text that has synonyms. The longest phrase wins. */
-export type FindMeanings = (text: string) => string[];
+export interface Meaning {
+  /** The word that the synonyms have in common. */
+  readonly word: string;
+  /** The phrase that the text has. */
+  readonly units: readonly string[];
+}
+
+/** Returns the meaning of each phrase of a text that has synonyms. The longest phrase wins. */
+export type FindMeanings = (text: string) => Meaning[];
 
 export function meaningFinder(groups: readonly (readonly string[])[]): FindMeanings {
   const phrases = groups.flatMap((synonyms, group) =>
-    synonyms.map((phrase) => ({ units: unitsOf(phrase), group })),
+    synonyms.map((phrase) => ({ units: unitsOf(phrase), word: `=${group}` })),
   );
   const byFirst = new Map<string | undefined, typeof phrases>();
   for (const phrase of phrases.toSorted((a, b) => b.units.length - a.units.length))
@@ -24,7 +31,11 @@ export function meaningFinder(groups: readonly (readonly string[])[]): FindMeani
       );
       const longest = found.filter(({ units }) => units.length === found[0]?.units.length);
       end = Math.max(end, at + (longest[0]?.units.length ?? 0));
-      return [...new Set(longest.map(({ group }) => `=${group}`))];
+      return [...new Map(longest.map((phrase) => [phrase.word, phrase])).values()];
     });
   };
 }
+
+/** Returns whether a word is part of the meaning's phrase. */
+export const covers = ({ units }: Meaning, word: string): boolean =>
+  unitsOf(word).every((unit) => units.includes(unit));

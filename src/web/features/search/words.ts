@@ -6,6 +6,9 @@ const PARTS = /-+|(?<=\p{Ll})(?=\p{Lu})|(?<=\p{L}{3})(?=\d)/u;
 const STOP_WORDS: ReadonlySet<string> = new Set(
   `a about an and are at be by can did do does for get got happen happens has have how i in is it
   me mean means my of on or s should t that the there this to vs was we what when why will with you
+  all am any as but each he her him his its itself just our she so still than their them
+  themselves then these they those us very were which would your re m ve
+  都 也 还 就 又 各 各自 自己 们 他 他们 它们 我们 你 这 那 这个 那个 吧 是不是 会不会 能不能
   的 了 是 吗 呢 啊 和 与 在 我 它 给 会 能 有 要 可以 啥 什么 为什么 为啥 如何 怎么 怎样 怎么样 怎么办
   意思`.split(/\s+/),
 );
