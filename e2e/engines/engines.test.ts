@@ -40,7 +40,6 @@ for (const [journey, title] of JOURNEYS) {
   for (const { name, find } of ENGINES) {
     test(`works in ${name}: ${title}`, async ({ seed }) => {
       if (journey === 'full-disk') test.slow();
-      const isOfStorage = journey !== 'main' && journey !== 'pictures';
       // The browser stage covers the rest.
       const isCovered = name === 'Chromium' && journey !== 'full-disk';
       test.skip(IS_SAMPLED && isCovered, 'Chromium runs this journey only with --all');
@@ -55,8 +54,9 @@ for (const [journey, title] of JOURNEYS) {
       if (open === undefined) return;
       const lacksQuota = journey === 'full-disk' && name === 'WebKit' && open !== openWebkit;
       test.skip(lacksQuota, "Playwright's WebKit cannot set a quota");
-      // The site's offline copy would use up the quota, and take over while a tab is starting.
-      const options = { hasQuota: journey === 'full-disk', hasServiceWorker: !isOfStorage };
+      // The site's offline copy would use up the quota.
+      const hasQuota = journey === 'full-disk';
+      const options = { hasQuota, hasServiceWorker: !hasQuota };
       for (let launch = 0; launch < launchCount(journey, name); launch++)
         await runJourney({
           server: {
