@@ -50,8 +50,11 @@ export function faultReasons(
   lineOf: (command: number) => string,
 ): readonly WhyReason[] {
   const items = [...groupBy(faults, ({ item }) => item)].map(withOwnSettings);
-  const byCommand = groupBy(items, (item) =>
-    ['link-changed', 'frozen', 'timer-set'].includes(item.fact.type) ? item.cause : item,
-  );
+  const byCommand = groupBy(items, (item) => {
+    const { fact, cause } = item;
+    // Separate commands can leave timers aligned.
+    if (fact.type === 'timer-set') return `${fact.ticks} ticks`;
+    return fact.type === 'link-changed' || fact.type === 'frozen' ? cause : item;
+  });
   return [...byCommand.values()].flatMap((each) => folded(each, history, lineOf)).map(happened);
 }

@@ -129,11 +129,16 @@ export function whyRepaired(
     ...forgottenReasons(context, repair, unprecedented, item),
     ...faultReasons(ended, history, (command) => lineOf(context, command)),
   ];
-  const mayEndNothing = fact.type === 'healed' || fact.type === 'started';
+  const mayEndNothing =
+    fact.type === 'healed' || fact.type === 'started' || isHealed(context, item);
   if (added.length > 0 || (faults.length === 0 && !mayEndNothing)) return undefined;
 
-  // An upgrade ends no fault. It kills the member that it restarts.
-  const actions = [...commands, ...changes.filter((each) => each.fact.type === 'killed')];
+  // An upgrade ends no fault, but kills the member that it restarts. A heal also resets harmless
+  // settings.
+  const actions = [
+    ...commands,
+    ...changes.filter((each) => each.fact.type === 'killed' || 'setting' in each.fact),
+  ];
   const reasons = [
     ...(faults.length > 0 ? faults : actions.map(happened)),
     ...unrepairedReasons(repair),
