@@ -34,7 +34,7 @@ for (const profile of PROFILES) {
   await page.tab.passExactly(SECOND);
   const at = String(Math.floor(page.frame.now));
   const { file, fragment } = await page.controller.share({ at, time: 'stands' });
-  const records = [...page.storage.records].map(([name, bytes]) => [name, bytes.slice()] as const);
+  const records = [...page.records.records].map(([name, bytes]) => [name, bytes.slice()] as const);
   writeFileSync(new URL(`${profile}.storage`, FOLDER), pack(new Map(records)));
   writeFileSync(new URL(`${profile}.run.json`, FOLDER), file);
   writeFileSync(new URL(`${profile}.link.txt`, FOLDER), `#${fragment}`);

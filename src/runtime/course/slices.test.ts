@@ -30,7 +30,8 @@ async function expectEachStepToEnd(file: string, sliceMillis: number): Promise<v
     expect(page.frame.playing).toBe(false);
     await controller.nextStep();
   }
-  expect(page.notices.filter(({ type }) => type === 'engine-failed')).toEqual([]);
+  // Some examples show a member's panic.
+  expect(page.notices.filter((one) => one.type === 'engine-failed' && !one.member)).toEqual([]);
 }
 
 describe.each(SLICES)('with slices of %i ms', (sliceMillis) => {
