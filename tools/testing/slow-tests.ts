@@ -30,6 +30,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/node/cli/diagnose/recorded-cuts.test.ts',
   'src/node/cli/diagnose/two-faults.test.ts',
   'src/node/cli/diagnose/cluster-faults.test.ts',
+  'src/node/cli/incident/late-starts.test.ts',
   'src/node/cli/incident/recorded.test.ts',
   'src/node/cli/incident/several-faults.test.ts',
   'src/node/cli/known-issues.test.ts',

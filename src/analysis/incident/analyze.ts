@@ -49,17 +49,18 @@ export function buildIncident(
 ): Incident {
   const speakers = attributeLogs(read, attribution);
   const clocks = compareClocks(speakers.observations);
-  const observations = alignClocks(speakers.observations, clocks);
-  const starts = observations.flatMap(({ logged }) => (logged.type === 'start' ? [logged] : []));
+  const lines = alignClocks(speakers.observations, clocks);
+  const starts = lines.flatMap(({ logged }) => (logged.type === 'start' ? [logged] : []));
   const electionTimeout =
     starts.find((start) => start.electionTimeout !== undefined)?.electionTimeout ??
     ELECTION_TIMEOUT;
-  const record = new ObservationIndex(observations, speakers, electionTimeout);
+  const record = new ObservationIndex(lines, speakers, electionTimeout);
+  const { observations } = record;
   const leaderships = findLeaderships(record);
   const changes = findChanges(record);
   const linkFailures = findLinkFailures(record, new History({ leaderships, events: [] }));
   const running = [
-    ...findProcessEvents(record, linkFailures),
+    ...findProcessEvents(record, linkFailures, leaderships),
     ...findStalls(record),
     ...changes,
   ].toSorted(byTime);
@@ -67,23 +68,29 @@ export function buildIncident(
     ...running,
     ...findPartitions(record, { leaderships, events: running }),
   ].toSorted(byTime);
-  const leaders = leaderships.map(({ term, leader, at, from, observations: lines }) =>
-    eventOf('leader', leader, lines, { at, from, term, isSuggested: false }),
+  const leaders = leaderships.map(({ term, leader, at, from, observations: seen }) =>
+    eventOf('leader', leader, seen, { at, from, term, isSuggested: false }),
   );
-  const events = [
+  const found = [
     ...reached,
     ...findUnreachable(record, leaderships, reached),
     ...findAlarms(record),
     ...leaders,
   ].toSorted(byTime);
-  const [from, to] = [observations[0]?.at ?? 0, observations.at(-1)?.at ?? 0];
+  // A leader from before the logs is shown at their start. A fault can precede the first line.
+  const isLate = found[0]?.at === -Infinity;
+  const from = isLate
+    ? Math.min(lines[0]?.at ?? 0, (found[1]?.at ?? Infinity) - electionTimeout)
+    : (observations[0]?.at ?? 0);
+  const events = found.map((one) => (one.at === -Infinity ? { ...one, at: from, to: from } : one));
+  const to = observations.at(-1)?.at ?? 0;
   return {
     files: read.files,
     clocks,
     lanes: findLanes(record, events, to),
     events,
     elections: findElections(record),
-    successions: findLeaderChanges(record, leaderships, events),
+    successions: findLeaderChanges(record, leaderships, found),
     electionTimeout,
     version: observations.flatMap(({ logged }) =>
       'version' in logged && logged.version !== undefined ? [logged.version] : [],

@@ -20,6 +20,8 @@ interface MemberHistory {
   readonly wins: readonly Leadership[];
   readonly lives: readonly IncidentEvent[];
   readonly freezes: readonly IncidentEvent[];
+  /** The time at which it was first added, or -Infinity if it was a member before. */
+  readonly joinedAt: number;
   /** For each event, the latest end of it and all earlier ones. */
   readonly ends: readonly (Timed & { readonly until: number })[];
 }
@@ -61,10 +63,10 @@ export class History {
     return (latest(this.of(member).ends, to)?.until ?? -Infinity) >= from;
   }
 
-  /** Returns false if a member is known to be down or frozen. */
+  /** Returns false if a member is known to be down, frozen or not yet added. */
   runs(member: string, at: number): boolean {
-    const { lives, freezes } = this.of(member);
-    return !isDown(lives, member, at) && latest(freezes, at)?.what !== 'freeze';
+    const { lives, freezes, joinedAt } = this.of(member);
+    return at >= joinedAt && !isDown(lives, member, at) && latest(freezes, at)?.what !== 'freeze';
   }
 
   private of(member: string): MemberHistory {
@@ -76,6 +78,7 @@ export class History {
       wins: this.known.leaderships.filter(({ leader }) => leader === member).toSorted(byTime),
       lives: own.filter(({ what }) => LIFE.has(what)),
       freezes: own.filter(({ what }) => what === 'freeze' || what === 'thaw'),
+      joinedAt: own[0]?.what === 'member-add' ? own[0].at : -Infinity,
       ends: own.map((event) => {
         until = Math.max(until, event.until ?? event.at);
         return { at: event.at, until };

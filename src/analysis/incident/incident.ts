@@ -102,14 +102,22 @@ export interface ElectionAttempt {
   readonly lines: readonly LineRef[];
 }
 
-/** The likely cause of a leader change. */
+/**
+ * The likely cause of a leader change. `leader` is the previous one, and is undefined if it was
+ * elected before the logs start and no line names it.
+ */
 export type ElectionCause =
+  /** The logs show the cluster's first start. */
   | { readonly type: 'first' }
   /** Terms restarted because the data was restored from a snapshot or lost. */
   | { readonly type: 'anew' }
   | { readonly type: 'forced'; readonly by: string }
-  | { readonly type: 'killed'; readonly leader: string }
-  | { readonly type: 'stopped'; readonly leader: string; readonly isHandedOver: boolean }
+  | { readonly type: 'killed'; readonly leader: string | undefined }
+  | {
+      readonly type: 'stopped';
+      readonly leader: string | undefined;
+      readonly isHandedOver: boolean;
+    }
   | { readonly type: 'crashed'; readonly leader: string }
   | { readonly type: 'removed'; readonly leader: string }
   | { readonly type: 'cut'; readonly leader: string }
@@ -130,7 +138,7 @@ export type ElectionCause =
   | { readonly type: 'handed-over'; readonly leader: string }
   /** A previously isolated member returned with a higher term. */
   | { readonly type: 'disturbed'; readonly leader: string; readonly by: string }
-  | { readonly type: 'silent'; readonly leader: string };
+  | { readonly type: 'silent'; readonly leader: string | undefined };
 
 export interface LeaderChange {
   readonly term: number;

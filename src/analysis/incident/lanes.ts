@@ -2,6 +2,7 @@
 
 import type { IncidentEvent, MemberRoleLane, RoleSpan } from '#analysis/incident/incident.ts';
 import type { ObservationIndex } from '#analysis/incident/observation-index.ts';
+import { isDown } from '#analysis/incident/process-events.ts';
 
 const STATES: Partial<Record<IncidentEvent['what'], 'down' | 'cut' | 'frozen' | 'silent'>> = {
   kill: 'down',
@@ -28,6 +29,9 @@ function laneOf(
   end: number,
 ): MemberRoleLane {
   const turns: Turn[] = [];
+  /** Returns whether only the other members' logs can show its role after an election. */
+  const isUnlogged = ({ at, from }: IncidentEvent): boolean =>
+    !record.hasLog(member) || (from < record.since(member) && !isDown(events, member, at));
   for (const observation of record.own(member)) {
     if (observation.logged.type === 'role')
       turns.push({
@@ -39,8 +43,7 @@ function laneOf(
       turns.push({ at: observation.at, role: 'follower', term: observation.logged.term });
   }
   for (const event of events) {
-    // Without its own log, infer its role from the other members' logs.
-    if (event.what === 'leader' && !record.hasLog(member))
+    if (event.what === 'leader' && isUnlogged(event))
       turns.push({
         at: event.at,
         role: event.member === member ? 'leader' : 'follower',

@@ -1,29 +1,58 @@
 /** Finds leaderships and election attempts. */
 
-import { assertDefined, elementAt } from '#base/assert.ts';
+import { elementAt } from '#base/assert.ts';
+import { groupBy } from '#base/group-by.ts';
 import type { ElectionAttempt } from '#analysis/incident/incident.ts';
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
-import { firstFrom, ObservationIndex, within } from '#analysis/incident/observation-index.ts';
+import { within, type ObservationIndex } from '#analysis/incident/observation-index.ts';
 
 /** A leader and its term. Raft allows at most one per term. */
 export interface Leadership {
   readonly term: number;
   readonly leader: string;
-  readonly at: number;
   /** -Infinity if it was already leader when the logs start. */
+  readonly at: number;
+  /** -Infinity if it was elected before the start of every log that names it. */
   readonly from: number;
   readonly observations: readonly LogObservation[];
 }
 
-/** Yields each observation with the member's last logged term. */
-function* termsOf(own: readonly LogObservation[]): Generator<readonly [LogObservation, number]> {
+/** A line that shows who led in a term. */
+interface Mention {
+  readonly term: number;
+  readonly leader: string;
+  /** Whether the member followed that leader before its log starts. */
+  readonly isInherited: boolean;
+  readonly observation: LogObservation;
+}
+
+/** Yields the mentions in one member's log. */
+function* mentionsIn(record: ObservationIndex, member: string): Generator<Mention> {
+  /** The member's term before its latest change of role. */
   let term = 0;
-  for (const observation of own) {
-    const { logged } = observation;
+  let isFirst = true;
+  for (const observation of record.own(member)) {
+    const { logged, about } = observation;
+    const former =
+      logged.type === 'leader-lost' || logged.type === 'handed-over'
+        ? about
+        : logged.type === 'leader' && logged.former !== undefined
+          ? record.speakers.nameOf(logged.former)
+          : undefined;
     if (logged.type === 'higher-term') term = logged.left;
-    else if (logged.type === 'campaign') term = logged.term;
-    yield [observation, term];
-    if (logged.type === 'leader') term = logged.term;
+    else if (logged.type === 'campaign' || logged.type === 'handed-over') term = logged.term;
+    // A leader that steps down keeps its term.
+    else if (logged.type === 'no-quorum') term = Infinity;
+    else if (logged.type === 'leader-lost' && term === Infinity) term = logged.term;
+    if (isFirst && former !== undefined && term > 0 && term < Infinity) {
+      yield { term, leader: former, isInherited: true, observation };
+      isFirst = false;
+    }
+    if (logged.type === 'leader' || (logged.type === 'role' && logged.role === 'leader')) {
+      const leader = logged.type === 'leader' ? about : member;
+      yield { term: logged.term, leader, isInherited: false, observation };
+      isFirst = false;
+    }
   }
 }
 
@@ -31,82 +60,83 @@ function* termsOf(own: readonly LogObservation[]): Generator<readonly [LogObserv
  * Returns the times of starts that reset the term, such as a restore from a snapshot. They show up
  * as a member naming a leader that contradicts the one it knew before.
  */
-function termResets(record: ObservationIndex): readonly number[] {
-  const starts: number[] = [];
-  const known = new Map<
-    string,
-    { readonly term: number; readonly leader: string; restarted?: number }
-  >();
-  for (const { logged, member, about, at } of record.observations) {
-    const last = known.get(member);
-    if (logged.type === 'start' && last !== undefined) last.restarted = at;
-    if (logged.type !== 'leader' && !(logged.type === 'role' && logged.role === 'leader')) continue;
-    const leader = logged.type === 'leader' ? about : member;
+function termResets(record: ObservationIndex, mentions: readonly Mention[]): readonly number[] {
+  const resets: number[] = [];
+  const starts = groupBy(record.all('start'), ({ member }) => member);
+  const known = new Map<string, Mention>();
+  for (const mention of mentions) {
+    const { term, leader, observation } = mention;
+    const { member, at } = observation;
+    // Its log may start after the others have seen a higher term.
+    const last = known.get(member) ?? [...known.values()].find((one) => one.term > term);
+    const restart = last && within(starts.get(member) ?? [], last.observation.at, at).at(-1);
     // A restarted member cannot still be leader in its old term.
-    const isKept = logged.term === last?.term && leader === last.leader && leader !== member;
-    if (last?.restarted !== undefined && logged.term <= last.term && !isKept) {
-      starts.push(last.restarted);
+    const isKept = term === last?.term && leader === last.leader && leader !== member;
+    if (last !== undefined && restart !== undefined && term <= last.term && !isKept) {
+      resets.push(restart.at);
       known.clear();
     }
-    known.set(member, { term: logged.term, leader });
+    known.set(member, mention);
   }
-  return starts;
+  return resets;
 }
 
 /** Returns all leaderships in chronological order. */
 export function findLeaderships(record: ObservationIndex): readonly Leadership[] {
-  const begins = [-Infinity, ...termResets(record)];
-  if (begins.length === 1) return byTerms(record);
-  return begins.flatMap((from, index) => {
-    const observations = record.observations.slice(
-      firstFrom(record.observations, from),
-      firstFrom(record.observations, begins[index + 1] ?? Infinity),
-    );
-    const all = byTerms(
-      new ObservationIndex(observations, record.speakers, record.electionTimeout),
-    );
-    return all.filter((leadership) => index === 0 || leadership.from !== -Infinity);
-  });
+  const mentions = record.speakers.members
+    .flatMap((member) => [...mentionsIn(record, member)])
+    .toSorted((a, b) => a.observation.at - b.observation.at);
+  const resets = termResets(record, mentions);
+  const eras = groupBy(mentions, (one) => resets.findLastIndex((at) => at <= one.observation.at));
+  return [...eras.values()]
+    .flatMap((era) => [...groupBy(era, ({ term }) => term)].toSorted(([a], [b]) => a - b))
+    .map(([, all], index) => leadershipOf(record, all, index === 0));
 }
 
-/** Returns leaderships in term order. */
-function byTerms(record: ObservationIndex): readonly Leadership[] {
-  const byTerm = new Map<number, LogObservation[]>();
-  const leaders = new Map<number, string>();
-  const note = (term: number, leader: string, observation: LogObservation): void => {
-    if (leaders.get(term) === undefined) leaders.set(term, leader);
-    byTerm.set(term, [...(byTerm.get(term) ?? []), observation]);
-  };
-  for (const observation of record.all('role'))
-    if (observation.logged.role === 'leader')
-      note(observation.logged.term, observation.member, observation);
-  for (const observation of record.all('leader'))
-    note(observation.logged.term, observation.about, observation);
-  const seen = new Set(byTerm.keys());
-  const first = record.observations[0]?.at ?? 0;
-  // If a member lost a leader whose election is not logged, that leadership predates the logs.
-  for (const member of record.speakers.members) {
-    let known: string | undefined;
-    for (const [observation, term] of termsOf(record.own(member))) {
-      const { logged, about } = observation;
-      if (logged.type === 'leader') known = about;
-      else if (logged.type === 'leader-lost' && about !== known && term > 0 && !seen.has(term))
-        note(term, about, observation);
-    }
-  }
-  return [...byTerm.entries()]
-    .toSorted(([a], [b]) => a - b)
-    .map(([term, unsorted]) => {
-      const observations = unsorted.toSorted((a, b) => a.at - b.at);
-      const isEarlier = !seen.has(term);
-      return {
-        term,
-        leader: assertDefined(leaders.get(term), 'leader'),
-        at: isEarlier ? first : elementAt(observations, 0).at,
-        from: isEarlier ? -Infinity : elementAt(observations, 0).from,
-        observations,
-      };
-    });
+/** Returns whether the logs have the election itself, and not only its result. */
+export const showsElection = (
+  record: ObservationIndex,
+  { leader, term, observations }: Pick<Leadership, 'leader' | 'term' | 'observations'>,
+): boolean =>
+  observations.some(({ logged }) => logged.type === 'role') ||
+  record
+    .all('vote-given')
+    .some(({ about, logged }) => about === leader && logged.term === term && !logged.isPre);
+
+/**
+ * Returns whether a member's log would show any election that it started after a given time. A log
+ * that starts later does, if the member then still had the leader of that time.
+ */
+export function showsElectionsSince(
+  record: ObservationIndex,
+  member: string,
+  at: number,
+  leader: string | undefined,
+): boolean {
+  if (record.since(member) <= at) return true;
+  const [first] = mentionsIn(record, member);
+  return first?.isInherited === true && first.leader === leader;
+}
+
+/** @param mentions those of one term, in time order */
+function leadershipOf(
+  record: ObservationIndex,
+  mentions: readonly Mention[],
+  isFirst: boolean,
+): Leadership {
+  const first = elementAt(mentions, 0);
+  const dated = mentions.filter(({ isInherited }) => !isInherited);
+  const own = dated.find(({ observation }) => observation.logged.type === 'role');
+  const { term, leader } = own ?? dated[0] ?? first;
+  const found = { term, leader, observations: dated.map(({ observation }) => observation) };
+  const [line] = found.observations;
+  // Otherwise, the leader's own log would have its election.
+  const isEarlier = first.isInherited || (isFirst && record.since(leader) < first.observation.from);
+  if (line !== undefined && (!isEarlier || showsElection(record, found)))
+    return { ...found, at: line.at, from: line.from };
+  const observations = mentions.map(({ observation }) => observation);
+  const at = isFirst ? -Infinity : record.since(first.observation.member);
+  return { term, leader, observations, at, from: -Infinity };
 }
 
 interface Attempt {

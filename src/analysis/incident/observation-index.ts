@@ -18,6 +18,8 @@ export class ObservationIndex {
   readonly speakers: AttributedLogs;
   /** In milliseconds. */
   readonly electionTimeout: number;
+  /** The time of each member's first line, whatever it says. */
+  private readonly firstLines = new Map<string, number>();
   private readonly byType = new Map<LogEvent['type'], LogObservation[]>();
   private readonly byMember = new Map<string, LogObservation[]>();
 
@@ -26,10 +28,14 @@ export class ObservationIndex {
     speakers: AttributedLogs,
     electionTimeout: number,
   ) {
-    this.observations = observations;
+    for (const { member, at } of observations)
+      if (!this.firstLines.has(member)) this.firstLines.set(member, at);
+    this.observations = observations.filter(
+      ({ logged }) => logged.type !== 'line' || logged.isFirst !== true,
+    );
     this.speakers = speakers;
     this.electionTimeout = electionTimeout;
-    for (const observation of observations) {
+    for (const observation of this.observations) {
       push(this.byType, observation.logged.type, observation);
       push(this.byMember, observation.member, observation);
     }
@@ -48,6 +54,14 @@ export class ObservationIndex {
 
   hasLog(member: string): boolean {
     return this.byMember.has(member);
+  }
+
+  /**
+   * Returns the time at which a member's log begins, or Infinity if there is none. An earlier lack
+   * of lines is no evidence, because the member was either quiet or its lines were cut off.
+   */
+  since(member: string): number {
+    return this.firstLines.get(member) ?? Infinity;
   }
 }
 

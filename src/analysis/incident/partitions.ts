@@ -184,14 +184,20 @@ function silencesAround(
   history: History,
 ): readonly (readonly IncidentEvent[])[] {
   const troubles = side.flatMap((one) => one.troubles);
+  const { from } = periodOf(record, side);
+  const last = history.leadershipAt(from);
+  const leader =
+    troubles.find(({ logged }) => logged.type === 'no-quorum') ??
+    // It may have stepped down before its log starts.
+    side.find(({ member }) => member === last?.leader && last.at < record.since(member));
   return findSilences(record, othersOf(record, side, history), {
-    from: periodOf(record, side).from,
+    from,
     lost: whenCut(record, side),
     lines: side
       .flatMap(({ member, from, to }) => within(record.own(member), from, to))
       .toSorted((a, b) => a.at - b.at),
     troubles,
-    hasLeader: troubles.some(({ logged }) => logged.type === 'no-quorum'),
+    leader: leader?.member,
   });
 }
 

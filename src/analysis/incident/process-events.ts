@@ -3,6 +3,7 @@
  */
 
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
+import { showsElectionsSince, type Leadership } from '#analysis/incident/leaders.ts';
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import {
   eventOf,
@@ -11,6 +12,7 @@ import {
   within,
   type ObservationIndex,
 } from '#analysis/incident/observation-index.ts';
+import { STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
 
 /** Allowed clock difference between two machines, in milliseconds. */
 export const NEAR = 500;
@@ -69,9 +71,13 @@ function seenEnding(
     const isBack = within(record.all('stream-up'), at, Math.min(at + RECONNECT, to - NEAR)).some(
       (up) => up.about === member && up.at > at,
     );
+    const isNew = within(record.all('stream-up'), to - NEAR, at).some(
+      (up) => up.about === member && up.member === loss.member,
+    );
     return (
       isClosed(loss) &&
       !isBack &&
+      !isNew &&
       within(seen, at - NEAR, at + RECONNECT).some((other) => other.logged.isGone) &&
       !linkFailures.has(loss)
     );
@@ -114,6 +120,7 @@ const isRemoved = (record: ObservationIndex, member: string, at: number): boolea
  * Infers the end of a process that did not log its own shutdown.
  * @param last its last line
  * @param next the first line of the following process
+ * @param from the earliest time at which it may have ended
  */
 function inferUnloggedExit(
   record: ObservationIndex,
@@ -121,8 +128,9 @@ function inferUnloggedExit(
   member: string,
   last: LogObservation | undefined,
   next: LogObservation | undefined,
+  from = (last?.at ?? -Infinity) - NEAR,
 ): readonly IncidentEvent[] {
-  const [from, to] = [(last?.at ?? -Infinity) - NEAR, (next?.at ?? Infinity) + NEAR];
+  const to = (next?.at ?? Infinity) + NEAR;
   const killed = within(record.own(member), from, to).filter(
     ({ logged }) => logged.type === 'killed',
   );
@@ -152,20 +160,18 @@ function inferUnloggedExit(
       ];
 }
 
-/**
- * Infers the stops and starts of a member without a log from when its connections broke and came
- * back.
- */
+/** Infers a member's exits until a time, and its returns, from its peers' connections. */
 function seenByOthers(
   record: ObservationIndex,
   linkFailures: LinkFailures,
   member: string,
+  until: number,
 ): readonly IncidentEvent[] {
   const events: IncidentEvent[] = [];
   for (let from = -Infinity; ;) {
     const seen = seenEnding(record, linkFailures, member, from, Infinity);
     const first = seen[0];
-    if (first === undefined) return events;
+    if (first === undefined || first.at >= until) return events;
     const back = backAfter(record, member, first.at);
     if ((back?.at ?? Infinity) > first.at + RECONNECT && !isRemoved(record, member, first.at)) {
       events.push(
@@ -179,18 +185,37 @@ function seenByOthers(
   }
 }
 
+/** Returns the time before which only its peers can show that a member exited. */
+function unloggedUntil(
+  record: ObservationIndex,
+  leaderships: readonly Leadership[],
+  member: string,
+): number {
+  const since = record.since(member);
+  const won = leaderships.findLast(({ leader, at }) => leader === member && at < since);
+  // A member that still leads when its log starts has not exited since its election.
+  return won !== undefined && showsElectionsSince(record, member, won.at, member) ? won.at : since;
+}
+
+/** @param seen its stops and starts before its log starts */
 function livesOf(
   record: ObservationIndex,
   linkFailures: LinkFailures,
   member: string,
+  seen: readonly IncidentEvent[],
 ): readonly IncidentEvent[] {
   const runs = runsOf(record.own(member));
-  const events: IncidentEvent[] = [];
+  if (runs.length === 0) return seen;
+  // An exit from which it had not returned by then is inferred below, with its own lines.
+  const startedAt = runs.find(({ begin }) => begin.length > 0)?.begin[0]?.at ?? Infinity;
+  const known = seen.findLastIndex(({ what, at }) => what === 'start' && at < startedAt - NEAR) + 1;
+  const [events, open] = [seen.slice(0, known), seen[known]];
   for (const [index, { begin, observations }] of runs.entries()) {
     const [started, next] = [begin[0], runs[index + 1]?.begin[0]];
     if (started !== undefined) {
+      const back = events.at(-1)?.at ?? -Infinity;
       if (index === 0)
-        events.push(...inferUnloggedExit(record, linkFailures, member, undefined, started));
+        events.push(...inferUnloggedExit(record, linkFailures, member, undefined, started, back));
       const isForced = begin.some(
         ({ logged }) => logged.type === 'start' && logged.isForced === true,
       );
@@ -198,17 +223,12 @@ function livesOf(
     }
     const ending = observations.filter(({ logged }) => logged.type === 'ending');
     const isCrash = ending.some(({ logged }) => logged.type === 'ending' && logged.how === 'panic');
+    const last = observations.findLast(({ logged }) => logged.type !== 'killed') ?? begin.at(-1);
     if (ending.length > 0) events.push(eventOf('stop', member, ending, isCrash ? { isCrash } : {}));
-    else
-      events.push(
-        ...inferUnloggedExit(
-          record,
-          linkFailures,
-          member,
-          observations.findLast(({ logged }) => logged.type !== 'killed') ?? begin.at(-1),
-          next,
-        ),
-      );
+    // The log starts with the last lines of a shutdown.
+    else if (started === undefined && open && (last?.at ?? 0) < open.at + STREAM_TIMEOUT)
+      events.push(open);
+    else events.push(...inferUnloggedExit(record, linkFailures, member, last, next));
   }
   return events;
 }
@@ -216,12 +236,12 @@ function livesOf(
 export function findProcessEvents(
   record: ObservationIndex,
   linkFailures: LinkFailures,
+  leaderships: readonly Leadership[],
 ): readonly IncidentEvent[] {
-  return record.speakers.members.flatMap((member) =>
-    record.hasLog(member)
-      ? livesOf(record, linkFailures, member)
-      : seenByOthers(record, linkFailures, member),
-  );
+  return record.speakers.members.flatMap((member) => {
+    const until = unloggedUntil(record, leaderships, member);
+    return livesOf(record, linkFailures, member, seenByOthers(record, linkFailures, member, until));
+  });
 }
 
 export const LIFE: ReadonlySet<IncidentEvent['what']> = new Set([

@@ -5,6 +5,7 @@
 
 import { isRaftMessage } from '#analysis/incident/contact.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
+import { showsElectionsSince } from '#analysis/incident/leaders.ts';
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import {
   eventOf,
@@ -22,8 +23,8 @@ export interface Stranding {
   readonly lines: readonly LogObservation[];
   /** Their step-downs and elections. */
   readonly troubles: readonly LogObservation[];
-  /** Whether the leader was one of them, so that the others had to elect a new one. */
-  readonly hasLeader: boolean;
+  /** The leader, if it was one of them, so that the others had to elect a new one. */
+  readonly leader: string | undefined;
 }
 
 const ELECTING: ReadonlySet<LogObservation['logged']['type']> = new Set([
@@ -62,7 +63,7 @@ function silenceOf(
   member: string,
   stranding: Stranding,
 ): readonly IncidentEvent[] {
-  const { from, lost, lines, troubles } = stranding;
+  const { from, lost, lines, troubles, leader } = stranding;
   const timeout = record.electionTimeout;
   const own = record.own(member);
   const next = findFrom(own, from, () => true);
@@ -70,7 +71,7 @@ function silenceOf(
   const bounds = { ...lost, at: (lost.from + lost.to) / 2, isSuggested: true };
   if (next !== undefined && !NEW_PROCESS.has(next.logged.type)) {
     if (next.at < from + timeout || !own.some(isRaftMessage)) return [];
-    if (next !== own[0] && next.logged.type !== 'line')
+    if (showsElectionsSince(record, member, lost.to, leader) && next.logged.type !== 'line')
       return [
         eventOf('freeze', member, [next, ...troubles], { ...bounds, silence: next.at - lost.to }),
         eventOf('thaw', member, [next], { isSuggested: true }),
@@ -96,7 +97,7 @@ export function findSilences(
   stranding: Stranding,
 ): readonly (readonly IncidentEvent[])[] {
   // A majority that keeps its leader may log nothing during a partition, so silence is no evidence.
-  if (!stranding.hasLeader && others.some((member) => record.hasLog(member))) return [];
+  if (stranding.leader === undefined && others.some((member) => record.hasLog(member))) return [];
   const configuration = within(record.all('configuration'), -Infinity, stranding.from).at(-1);
   // A learner never starts an election.
   const learners = new Set(configuration?.logged.learners.map((id) => record.speakers.nameOf(id)));

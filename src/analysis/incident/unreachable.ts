@@ -3,8 +3,9 @@
  * only suggested, since frozen and partitioned members look the same from outside.
  */
 
+import { History } from '#analysis/incident/history.ts';
 import type { IncidentEvent } from '#analysis/incident/incident.ts';
-import type { Leadership } from '#analysis/incident/leaders.ts';
+import { showsElectionsSince, type Leadership } from '#analysis/incident/leaders.ts';
 import { isDown } from '#analysis/incident/process-events.ts';
 import type { LogObservation } from '#analysis/incident/log/observations.ts';
 import {
@@ -24,6 +25,8 @@ interface Loss {
   readonly from: number;
   readonly to: number;
   readonly observations: readonly LogObservation[];
+  /** The leader at that time. */
+  readonly leader: string | undefined;
 }
 
 /**
@@ -71,16 +74,18 @@ function lossesOf(
       campaign.at - timeout,
       leadership.at + timeout,
     ).filter(({ about }) => about === before.leader);
-    if (lost.length > 0 && lost.every(({ member }) => member !== before.leader))
-      losses.push({
-        member: before.leader,
-        from: campaign.from - 2 * timeout,
-        to: campaign.to - timeout + timeout / 10,
-        observations: [campaign, ...lost],
-      });
+    const [from, to] = [campaign.from - 2 * timeout, campaign.to - timeout + timeout / 10];
+    const { leader } = before;
+    // The lines that show an exit may have been cut off.
+    const hasNotExited =
+      lost.some(({ member }) => record.since(member) <= to) ||
+      showsElectionsSince(record, leader, to, leader);
+    if (lost.length > 0 && hasNotExited && lost.every(({ member }) => member !== leader))
+      losses.push({ member: leader, from, to, observations: [campaign, ...lost], leader });
   }
   // A lost connection is logged repeatedly until it is restored.
   const gone = new Set<string>();
+  const history = new History({ leaderships, events: [] });
   for (const observation of record.observations) {
     const pair = `${observation.member}\n${observation.about}`;
     if (observation.logged.type === 'stream-up') gone.delete(pair);
@@ -91,11 +96,13 @@ function lossesOf(
     )
       continue;
     gone.add(pair);
+    const from = observation.from - STREAM_TIMEOUT;
     losses.push({
       member: observation.about,
-      from: observation.from - STREAM_TIMEOUT,
+      from,
       to: observation.to - STREAM_TIMEOUT + READ_PAUSE,
       observations: [observation],
+      leader: history.leadershipAt(from)?.leader,
     });
   }
   return losses.toSorted((a, b) => a.from - b.from);
@@ -135,7 +142,7 @@ export function findUnreachable(
     const last = observations.at(-1)?.at ?? at;
     if (spoke !== undefined && spoke.at <= last + timeout / 10) continue;
     const isStill =
-      spoke !== undefined ||
+      (spoke !== undefined && showsElectionsSince(record, member, loss.to, loss.leader)) ||
       within(record.all('unreachable'), at, back?.at ?? Infinity).some(
         ({ about, logged }) => about === member && logged.isUnanswered,
       );

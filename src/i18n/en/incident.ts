@@ -35,11 +35,11 @@ function cause(why: ElectionCause): string {
     case 'forced':
       return `${why.by} was started with \`--force-new-cluster\` → it dropped all other members → it elected itself.`;
     case 'killed':
-      return `${why.leader}’s process ended without logging a shutdown → its heartbeats stopped → an election timeout passed → a new election.`;
+      return `${why.leader ?? 'The leader'}’s process ended without logging a shutdown → its heartbeats stopped → an election timeout passed → a new election.`;
     case 'stopped':
       return why.isHandedOver
         ? `${why.leader} was shut down → it transferred leadership before exiting, which avoided an election timeout.`
-        : `${why.leader} stopped → its heartbeats stopped → a new election.`;
+        : `${why.leader ?? 'The leader'} stopped → its heartbeats stopped → a new election.`;
     case 'crashed':
       return `${why.leader} exited with an error → its heartbeats stopped → a new election.`;
     case 'removed':
@@ -61,7 +61,9 @@ function cause(why: ElectionCause): string {
     case 'disturbed':
       return `${why.by} was isolated and kept starting elections with higher terms → when it rejoined, ${why.leader} saw a higher term and stepped down → a new election.`;
     case 'silent':
-      return `${why.leader}’s heartbeats did not arrive in time; the logs do not say why.`;
+      return why.leader === undefined
+        ? 'The logs do not show which member led before, or why it was replaced.'
+        : `${why.leader}’s heartbeats did not arrive in time; the logs do not say why.`;
   }
 }
 

@@ -32,11 +32,11 @@ function cause(why: ElectionCause): string {
     case 'forced':
       return `${why.by} 以 \`--force-new-cluster\` 启动 → 它移除了其他所有成员 → 它选举自己为领导者。`;
     case 'killed':
-      return `${why.leader} 的进程突然结束，没有留下关闭日志 → 心跳停止 → 经过一个选举超时 → 重新选举。`;
+      return `${why.leader === undefined ? '领导者' : `${why.leader} `}的进程突然结束，没有留下关闭日志 → 心跳停止 → 经过一个选举超时 → 重新选举。`;
     case 'stopped':
       return why.isHandedOver
         ? `${why.leader} 收到停止信号 → 结束前移交了领导权，因此无需等待超时。`
-        : `${why.leader} 停止运行 → 心跳停止 → 重新选举。`;
+        : `${why.leader === undefined ? '领导者' : `${why.leader} `}停止运行 → 心跳停止 → 重新选举。`;
     case 'crashed':
       return `${why.leader} 因错误而退出 → 心跳停止 → 重新选举。`;
     case 'removed':
@@ -58,7 +58,9 @@ function cause(why: ElectionCause): string {
     case 'disturbed':
       return `${why.by} 曾与其他成员断开，并以越来越高的任期请求投票 → 它恢复连接后，${why.leader} 得知更高的任期而退位 → 重新选举。`;
     case 'silent':
-      return `${why.leader} 的心跳没有及时到达；日志没有说明原因。`;
+      return why.leader === undefined
+        ? '日志没有显示此前的领导者是谁，也没有说明它为何被取代。'
+        : `${why.leader} 的心跳没有及时到达；日志没有说明原因。`;
   }
 }
 

@@ -25,9 +25,10 @@ const SHUTDOWN_MILLIS = 10_000;
 function mayHaveStopped(
   { files }: Diagnosis,
   { events, lanes }: Incident,
-  leader: string,
+  leader: string | undefined,
   at: number,
 ): boolean {
+  if (leader === undefined) return true;
   // A leader's log must go on to show that it kept running. Without it, only zap shows a shutdown.
   return lanes.some(({ member, hasLog }) => member === leader && hasLog)
     ? !events.some((one) => one.what === 'leader' && one.at >= at && one.toldBy.includes(leader))

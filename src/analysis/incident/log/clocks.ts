@@ -99,14 +99,48 @@ function sentOnce(
   return sent;
 }
 
+/**
+ * Returns the highest term that occurs twice, as after a restore. A member then goes back to a
+ * lower term, or has voted in another election than the one that the candidate's log shows.
+ */
+function highestRepeatedTerm(
+  observations: readonly LogObservation[],
+  sent: ReadonlyMap<string, unknown>,
+): number {
+  const terms = new Map<string, number>();
+  const campaigns = new Set<string>();
+  let repeated = 0;
+  for (const { member, logged } of observations) {
+    if (logged.type !== 'role') continue;
+    const before = terms.get(member) ?? 0;
+    if (logged.term < before) repeated = Math.max(repeated, before);
+    terms.set(member, logged.term);
+    if (logged.role === 'candidate') campaigns.add(`${member} ${logged.term}`);
+  }
+  for (const observation of observations) {
+    const { about, logged } = observation;
+    if (logged.type !== 'vote-given' || !campaigns.has(`${about} ${logged.term}`)) continue;
+    const request = messageOf(observation);
+    if (request !== undefined && !sent.has(request.key)) repeated = Math.max(repeated, logged.term);
+  }
+  return repeated;
+}
+
 function compare(observations: readonly LogObservation[]): Comparison {
   const comparison = new Comparison();
   const sent = sentOnce(observations);
+  const repeated = highestRepeatedTerm(observations, sent);
+  const starts = new Map(observations.toReversed().map(({ member, at }) => [member, at]));
   for (const observation of observations) {
+    const { logged, member, to } = observation;
     const message = messageOf(observation);
     const first = message === undefined || message.isSent ? undefined : sent.get(message.key);
-    if (first !== undefined)
-      comparison.ahead(first.member, observation.member, first.from - observation.to);
+    if (first === undefined) continue;
+    // It may belong to an election before the sender's log starts. A member can learn of a leader
+    // at any later time.
+    const mayBeEarlier = logged.type === 'leader' || to < (starts.get(first.member) ?? to);
+    if (!(mayBeEarlier && 'term' in logged && logged.term <= repeated))
+      comparison.ahead(first.member, member, first.from - to);
   }
   return comparison;
 }

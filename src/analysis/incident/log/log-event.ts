@@ -64,7 +64,13 @@ export type LoggedRole = 'leader' | 'follower' | 'candidate' | 'pre-candidate';
  */
 export type LogEvent =
   | { readonly type: 'role'; readonly role: LoggedRole; readonly term: number }
-  | { readonly type: 'leader'; readonly peer: string; readonly term: number }
+  /** `former` is the leader that the member followed until this line. */
+  | {
+      readonly type: 'leader';
+      readonly peer: string;
+      readonly term: number;
+      readonly former?: string | undefined;
+    }
   | { readonly type: 'leader-lost'; readonly peer: string; readonly term: number }
   /** `term` is the term before the election. */
   | { readonly type: 'campaign'; readonly term: number }
@@ -149,7 +155,7 @@ export type LogEvent =
       readonly state: 'raised' | 'disarmed';
     }
   /** Any other line. It shows that the process was still running. */
-  | { readonly type: 'line' };
+  | { readonly type: 'line'; readonly isFirst?: boolean };
 
 type Values = Match['values'];
 type Reader = (match: Match, record: LogRecord) => LogEvent | undefined;
@@ -165,7 +171,12 @@ const hexId = (decimal: string): string => BigInt(decimal).toString(16);
 /** Returns an empty string if the line is cut off before the ID. */
 const peerOf = ({ peerId = '' }: Values): string => peerId;
 
-const leader = withTerm((term, { leaderId = '' }) => ({ type: 'leader', peer: leaderId, term }));
+const leader = withTerm((term, { leaderId = '', formerId }) => ({
+  type: 'leader',
+  peer: leaderId,
+  term,
+  former: formerId,
+}));
 
 const voteRefused = withTerm((term, values) => {
   const { action, logTerm, ownLogTerm, index, ownIndex } = values;

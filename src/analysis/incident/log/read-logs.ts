@@ -127,10 +127,10 @@ class Source {
     return stamp;
   }
 
-  private note(at: number | undefined, line: number): void {
+  private note(at: number | undefined, line: number, isFirst = false): void {
     if (at !== undefined)
       this.part.observations.push({
-        logged: { type: 'line' },
+        logged: { type: 'line', isFirst },
         origin: { file: this.file, source: this.name, line },
         from: at,
         to: at,
@@ -144,12 +144,12 @@ class Source {
     if (last !== undefined)
       this.forward += Number(stamp.at >= spoken) - Number(stamp.at + stamp.open <= this.stamp.at);
     this.stamp = stamp;
-    if (last !== undefined && stamp.at + stamp.open < last - JUMP_BACK) {
+    if (last === undefined || stamp.at + stamp.open < last - JUMP_BACK) {
       this.note(last, this.line);
       this.part = this.begin();
       this.quiet = undefined;
-    } else if (last !== undefined && stamp.at > Math.max(last, spoken) + QUIET)
-      this.quiet = [last, stamp.at];
+      this.note(stamp.at, line, true);
+    } else if (stamp.at > Math.max(last, spoken) + QUIET) this.quiet = [last, stamp.at];
     this.last = stamp.open < JUMP_BACK || last === undefined ? stamp.at : Math.max(last, stamp.at);
     this.line = line;
   }

@@ -141,7 +141,10 @@ function describe(facts: Facts, member: string, errors: readonly Entry[]): Detec
   const isExitOutdated = hasLoggedSinceExit(activity, member);
   const writers = new Set([member, ...errors.map((one) => one.member)]);
   const wouldShowReturn = [...writers].some((one) => !activity.hasOnlyWarnings(one));
-  const showsHow = !isExitOutdated && (hasFailed || !activity.hasOnlyWarnings(member));
+  // Its log may start after the lines of a shutdown.
+  const isExitCutOff = shutdown === undefined && exit.what === 'stop' && exit.isSuggested;
+  const showsHow =
+    !isExitOutdated && (hasFailed || !(isExitCutOff || activity.hasOnlyWarnings(member)));
   const byReporter = [...groupBy(errors, (one) => one.member).values()].slice(0, 4);
   return [
     {
