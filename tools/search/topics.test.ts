@@ -84,6 +84,14 @@ describe('the search index', () => {
     expect(firstThree(query)[0]).toBe(address);
   });
 
+  it.each([
+    ['partition', 'glossary#partition', 1],
+    ['play kill etcd-1', 'leader-killed', 0],
+    ['play kill etcd-2', 'leader-killed', 0],
+  ])('ranks the very word in "%s" above its synonyms', (query, address, rank) => {
+    expect(firstThree(query).slice(0, rank + 1)).toContain(address);
+  });
+
   it('does not take the 服务 in 服务器 for service discovery', () => {
     expect(firstThree('最少要几台服务器活着')[0]).toBe('quorum');
   });

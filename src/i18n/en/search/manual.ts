@@ -204,7 +204,7 @@ export const hints: SearchHints = {
       'How do I undo a mistake? How do I slow down the animation? Can I go back and try something else?',
   },
   'guide/time-travel#control-the-speed': {
-    keywords: 'animation too fast, slow motion, fast-forward',
+    keywords: 'animation too fast, slow down, slow motion, fast-forward',
   },
   'guide/time-travel#set-a-breakpoint': {
     keywords: 'pause automatically, stop when something happens',

@@ -103,12 +103,13 @@ export async function openIndex(index: SearchIndex): Promise<FindTopics> {
       const hits = searchWord(word, true);
       const meaning = meanings.find((each) => covers(each, word));
       const synonymous = new Set(meaning && searchWord(meaning.word, false).map(({ id }) => id));
-      // "Server" is rare only because most topics say "member", so it tells little about a topic.
-      const weight = synonymous.size > hits.length ? Math.sqrt(hits.length / synonymous.size) : 1;
+      const share = synonymous.size > hits.length ? hits.length / synonymous.size : 1;
       for (const hit of hits) {
-        const match = add(word, hit, weight, 1);
+        // "Server" is rare only because most topics say "member", so it tells little about a topic.
+        // But a title or keyword with that very word is a better match than one with a synonym.
+        const match = add(word, hit, hit.isNamed ? 1 : Math.sqrt(share), 1);
         match.hits.push(hit);
-        if (synonymous.has(hit.id)) match.repeats++;
+        if (synonymous.has(hit.id)) match.repeats += hit.isNamed ? share : 1;
       }
     }
     addAll(distinct(meanings.map(({ word }) => word)), SYNONYM_WEIGHT, 1);

@@ -23,7 +23,8 @@ export function meaningFinder(groups: readonly (readonly string[])[]): FindMeani
   for (const phrase of phrases.toSorted((a, b) => b.units.length - a.units.length))
     byFirst.set(phrase.units[0], [...(byFirst.get(phrase.units[0]) ?? []), phrase]);
   return (text) => {
-    const all = unitsOf(text);
+    // The 2 in "etcd-2" is part of a name, and does not mean "two".
+    const all = unitsOf(text.replaceAll(/(?<=[a-z])-\d+/gi, ''));
     let end = 0;
     return all.flatMap((first, at) => {
       const found = (byFirst.get(first) ?? []).filter(
