@@ -31,6 +31,7 @@ export type Judged =
       readonly operations: readonly JepsenOperation[];
       readonly unknownOutcomes: number;
       readonly nilReads: number;
+      readonly unknownFields: readonly string[];
       /** For a failing history, the rules under which its minimal part fails. */
       readonly rules: HistoryRules;
       /** For a failing history, `part` is the minimal failing part. */
@@ -68,7 +69,7 @@ export function checkHistoryFile(
 ): Judged {
   const history = readHistory(text);
   if (history.type === 'error') return history;
-  const { operations, isVersioned, nilReads } = history;
+  const { operations, isVersioned, nilReads, unknownFields } = history;
   const name = model ?? guessModel(operations, isVersioned);
   const stranger = firstUnsupported(name, operations);
   if (stranger !== undefined)
@@ -83,7 +84,14 @@ export function checkHistoryFile(
   };
   const verdict = checkClientHistory(operations, rules);
   const unknownOutcomes = operations.filter(isUnfinished).length;
-  const judged = { type: 'judged', model: name, operations, unknownOutcomes, nilReads } as const;
+  const judged = {
+    type: 'judged',
+    model: name,
+    operations,
+    unknownOutcomes,
+    nilReads,
+    unknownFields,
+  } as const;
   if (verdict.type !== 'not linearizable') return { ...judged, rules, verdict };
   const smallest = smallestPart(verdict.part, rules);
   return {

@@ -31,7 +31,7 @@ const isRead = ({ steps }: JepsenOperation): boolean => steps.every(({ type }) =
 
 export function toDisplayHistory(judged: Judged): HistoryCheckResult {
   if (judged.type === 'error') return judged;
-  const { model, operations, rules, verdict, unknownOutcomes, nilReads } = judged;
+  const { model, operations, rules, verdict, unknownOutcomes, nilReads, unknownFields } = judged;
   // Recheck the minimal part to find its longest valid order.
   const wrong = verdict.type === 'not linearizable' ? checkPart(verdict.part, rules) : undefined;
   const [best, stuck] =
@@ -50,6 +50,7 @@ export function toDisplayHistory(judged: Judged): HistoryCheckResult {
     count: operations.length,
     unknownOutcomes,
     nilReads,
+    unknownFields,
     initial: rules.initial.map(formatHistoryValue),
     staleRead: verdict.type === 'not linearizable' ? findStaleRead(shown, operations) : undefined,
     operations: shown.map((operation, call) => {

@@ -9,6 +9,7 @@ import { parseEDNString } from 'edn-data/dist/parse.js';
 
 import { eventOf, type HistoryEvent, type ReadEventsResult } from '#analysis/jepsen/event.ts';
 import { isList, textOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
+import type { HistoryError } from '#protocol/explain/client-history.ts';
 
 const OPTIONS = {
   mapAs: 'map',
@@ -91,7 +92,7 @@ export function readEdn(text: string): ReadEventsResult {
       const map = text.slice(begin, index + 1);
       const isDiscarded = /#_\s*$/.test(text.slice(end, begin));
       const read = isDiscarded ? undefined : eventOfEdn(map, line);
-      if (typeof read === 'string') return { type: 'error', line, message: read };
+      if (read?.type === 'error') return read;
       if (read !== undefined) events.push(read);
       line += lineEnds(map);
       end = index + 1;
@@ -102,12 +103,12 @@ export function readEdn(text: string): ReadEventsResult {
   return strange(text.length) ?? { type: 'ok', events };
 }
 
-function eventOfEdn(text: string, line: number): HistoryEvent | string {
+function eventOfEdn(text: string, line: number): HistoryEvent | HistoryError {
   try {
     const map = parse(text);
-    return isRecord(map) ? eventOf(map, line) : 'no map';
+    return isRecord(map) ? eventOf(map, line) : { type: 'error', line, message: 'no map' };
   } catch {
-    return 'the operation that starts here is not valid EDN';
+    return { type: 'error', line, message: 'the operation that starts here is not valid EDN' };
   }
 }
 
@@ -162,7 +163,7 @@ export function readJepsenLog(text: string): ReadEventsResult {
     if (read === undefined)
       return { type: 'error', line: i + 1, message: `cannot read the value ${rest}` };
     const event = eventOf({ process, type, f, ...read }, i + 1);
-    if (typeof event === 'string') return { type: 'error', line: i + 1, message: event };
+    if (event.type === 'error') return event;
     events.push(event);
   }
   return { type: 'ok', events };

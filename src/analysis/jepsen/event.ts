@@ -3,8 +3,8 @@
  * no effect (`fail`) or has an unknown outcome (`info`).
  */
 
-import { unknownFieldsOf } from '#analysis/jepsen/missing-field.ts';
-import { isDeeperThan, textOf, type Plain } from '#analysis/jepsen/value.ts';
+import { gapError, unknownFieldsOf } from '#analysis/jepsen/missing-field.ts';
+import { DEPTH_MAX, isDeeperThan, textOf, type Plain } from '#analysis/jepsen/value.ts';
 import type { HistoryError } from '#protocol/explain/client-history.ts';
 
 export interface HistoryEvent {
@@ -21,6 +21,8 @@ export interface HistoryEvent {
   readonly version: number | undefined;
   /** Whether the event gives a reason for the failure or unknown outcome. */
   readonly hasError: boolean;
+  /** The event as the file has it. */
+  readonly fields: { readonly [name: string]: Plain };
   readonly unknownFields: readonly string[];
 }
 
@@ -30,20 +32,26 @@ export type ReadEventsResult =
 
 const TYPES: ReadonlySet<string> = new Set(['invoke', 'ok', 'fail', 'info']);
 const FIELDS = ['process', 'type', 'f', 'key', 'value', 'time', 'error', 'index'];
-const DEPTH_MAX = 64;
 
-/** Converts an EDN or JSON map to an event. Returns an error message if it is invalid. */
+/** Converts an EDN or JSON map to an event. */
 export function eventOf(
   map: { readonly [name: string]: Plain },
   line: number,
-): HistoryEvent | string {
+): HistoryEvent | HistoryError {
   const { process, type, f, key, value, time, error } = map;
+  const invalid = (message: string): HistoryError => ({ type: 'error', line, message });
   if (isDeeperThan([process, type, f, key, value, time], DEPTH_MAX))
-    return `a value is nested more than ${DEPTH_MAX} levels deep`;
+    return invalid(`a value is nested more than ${DEPTH_MAX} levels deep`);
+  const unknownFields = unknownFieldsOf(map, FIELDS);
+  const operation = textOf(f)?.replace(/^:/, '') ?? '';
+  const lacks = (field: string): HistoryError =>
+    gapError(line, { type: 'field', operation, field, unknownFields });
   const kind = textOf(type)?.replace(/^:/, '');
-  if (kind === undefined || !TYPES.has(kind))
-    return `type is ${textOf(type) ?? 'missing'}: expected invoke, ok, fail or info`;
-  if (process === undefined || process === null) return 'process is missing';
+  if (kind === undefined) return lacks('type');
+  if (!TYPES.has(kind))
+    return invalid(`type is ${textOf(type)}: expected invoke, ok, fail or info`);
+  if (process === undefined || process === null) return lacks('process');
+  if (operation === '' && kind === 'invoke' && unknownFields.length > 0) return lacks('f');
   const hasError = error !== undefined && error !== null;
   const common = {
     line,
@@ -53,8 +61,9 @@ export function eventOf(
     time: textOf(time),
     version: undefined,
     hasError,
-    unknownFields: unknownFieldsOf(map, FIELDS),
+    fields: map,
+    unknownFields,
   };
   // Checked against TYPES above.
-  return { ...common, type: kind as HistoryEvent['type'], f: textOf(f)?.replace(/^:/, '') ?? '' };
+  return { ...common, type: kind as HistoryEvent['type'], f: operation };
 }

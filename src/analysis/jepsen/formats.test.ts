@@ -315,9 +315,12 @@ describe('JSON', () => {
 
   it.each([
     ['{"client":"c1","begin":0,"op":"jump"}', /^line 1: op: .*"jump"/],
-    ['{"client":"c1","begin":"today","op":"put"}', 'line 1: begin: a number'],
+    [
+      '{"client":"c1","begin":"today","op":"put"}',
+      'line 1: "begin" is "today", but must be a number',
+    ],
     ['{"client":{},"begin":0,"op":"put"}', 'line 1: client: a string or a number'],
-    ['{"client":"c1","op":"put"}', /^line 1: begin: /],
+    ['{"client":"c1","op":"put"}', 'line 1: put has no "begin"'],
   ])('rejects %s and names the field', (text, message) => {
     expect(judge(text)).toMatch(message);
   });

@@ -8,7 +8,7 @@
  *   `"ok":false` was rejected.
  * - Values are strings, numbers or booleans.
  * - Without `end`, the outcome is unknown.
- * - `ops` lists several actions performed atomically.
+ * - `ops` lists several actions performed atomically. An `ok` or `key` next to it applies to all.
  * - `revision` is etcd's revision after the operation.
  */
 
@@ -16,25 +16,32 @@ import * as v from 'valibot';
 
 import type { JepsenOperation, HistoryResult, OperationStep } from '#analysis/jepsen/operation.ts';
 import { eventOf, type HistoryEvent } from '#analysis/jepsen/event.ts';
+import {
+  findMisnamedField,
+  type OptionalField,
+  type WrittenFields,
+} from '#analysis/jepsen/misnamed-field.ts';
 import { gapError, unknownFieldsOf } from '#analysis/jepsen/missing-field.ts';
 import { operationsOf } from '#analysis/jepsen/pair-events.ts';
-import { valueOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
+import { isList, valueOf, withLongNumbers, type Plain } from '#analysis/jepsen/value.ts';
+import { elementAt } from '#base/assert.ts';
 import { errorMessage } from '#base/error-message.ts';
+import { shorten } from '#base/text/shorten.ts';
 import type { HistoryError } from '#protocol/explain/client-history.ts';
+
+/** Maximum length of a value that an error quotes. */
+const FOUND_MAX = 60;
 
 const text = v.pipe(v.string(), v.maxLength(1_000_000));
 /** Unix nanoseconds exceed a number's precision, so they arrive as strings. */
-const time = v.union(
-  [
-    v.pipe(v.number(), v.finite()),
-    v.pipe(
-      v.string(),
-      v.regex(/^-?\d+$/, 'a number'),
-      v.transform((digits) => BigInt(digits)),
-    ),
-  ],
-  'a number',
-);
+const time = v.union([
+  v.pipe(v.number(), v.finite()),
+  v.pipe(
+    v.string(),
+    v.regex(/^-?\d+$/),
+    v.transform((digits) => BigInt(digits)),
+  ),
+]);
 const name = v.pipe(v.union([text, v.number()], 'a string or a number'), v.transform(String));
 const value = v.nullable(
   v.union([text, v.number(), v.boolean()], 'a string, a number, true, false or null'),
@@ -52,7 +59,12 @@ const frame = {
   end: v.optional(v.nullable(time)),
   revision: v.optional(v.pipe(v.number(), v.safeInteger())),
 };
-const several = v.object({ ...frame, ops: v.array(step) });
+const several = v.object({
+  ...frame,
+  ops: v.array(step),
+  ok: step.entries.ok,
+  key: step.entries.key,
+});
 const single = v.object({ ...frame, ...step.entries });
 
 function stepOf(
@@ -78,13 +90,51 @@ function stepOf(
 const isMap = (json: unknown): json is { readonly [name: string]: Plain } =>
   typeof json === 'object' && json !== null && !Array.isArray(json);
 
-const FIELDS = [...Object.keys(single.entries), 'ops'];
+/** Returns the unknown fields of an operation, or of one of the actions in its `ops`. */
+const unknownFieldsIn = (map: object, isAction = false): readonly string[] =>
+  unknownFieldsOf(map, Object.keys((isAction ? step : 'ops' in map ? several : single).entries));
 
-/** Returns the unknown fields of an operation and of the actions in its `ops`. */
-function unknownFieldsIn(json: unknown): readonly string[] {
+/** Returns each action of an operation, together with the fields around it. */
+function writtenFieldsOf({ line, json }: Item): WrittenFields[] {
   if (!isMap(json)) return [];
-  const maps = [json, json['ops']].flat().filter(isMap);
-  return [...new Set(maps.flatMap((map) => unknownFieldsOf(map, FIELDS)))];
+  const { ops, end } = json;
+  const isFinished = end !== undefined && end !== null;
+  const outer = unknownFieldsIn(json);
+  return (isList(ops) ? ops.filter(isMap) : [json]).map((action) => {
+    const fields = { ...json, ...action };
+    const unknownFields =
+      action === json ? outer : [...new Set([...outer, ...unknownFieldsIn(action, true)])];
+    const { op, value } = action;
+    // A read without a result says nothing, unless its result is misnamed too.
+    const isSilent = op === 'get' && value === undefined && unknownFields.length < 2;
+    const relevant: OptionalField[] = isFinished
+      ? ['key', 'ok', 'revision']
+      : isSilent
+        ? []
+        : ['key', 'end'];
+    return { line, operation: typeof op === 'string' ? op : '', fields, unknownFields, relevant };
+  });
+}
+
+/** Explains why a line is not an operation. */
+function invalidOperation(item: Item, issues: readonly v.BaseIssue<unknown>[]): HistoryError {
+  const { line } = item;
+  const written = writtenFieldsOf(item);
+  for (const issue of issues) {
+    const field = issue.path?.at(-1)?.key;
+    if (typeof field !== 'string') continue;
+    if (issue.input === undefined) {
+      const { operation = '', unknownFields = [] } =
+        written.find(({ fields }) => !(field in fields)) ?? {};
+      return gapError(line, { type: 'field', operation, field, unknownFields });
+    }
+    if (field === 'begin' || field === 'end') {
+      const found = shorten(issue.received, FOUND_MAX);
+      return gapError(line, { type: 'time', field, found, unknownFields: [] });
+    }
+  }
+  const problems = issues.map((issue) => `${v.getDotPath(issue) ?? 'the line'}: ${issue.message}`);
+  return { type: 'error', line, message: problems.join('; ') };
 }
 
 /** Returns the field that an action needs in order to be checked, if it is missing. */
@@ -97,41 +147,36 @@ function missingField(
   return needsValue && value === undefined ? 'value' : undefined;
 }
 
-/** What the lines of a file have in common. */
-interface FileFacts {
-  /** A base time near the file's timestamps, subtracted to keep long ones precise. */
-  readonly since: bigint;
-  /** The unknown fields of operations that have an `end`, which therefore mean something else. */
-  readonly extraFields: ReadonlySet<string>;
-}
-
-function operationOf(
-  json: unknown,
-  at: number,
-  { since, extraFields }: FileFacts,
-): JepsenOperation | HistoryError | string {
+/** @param since a time near the file's timestamps, subtracted to keep long ones precise */
+function operationOf(item: Item, since: bigint): JepsenOperation | HistoryError {
+  const { line: at, json } = item;
   const parsed = v.safeParse(isMap(json) && 'ops' in json ? several : single, json);
-  if (!parsed.success)
-    return parsed.issues
-      .map((issue) => `${v.getDotPath(issue) ?? 'the line'}: ${issue.message}`)
-      .join('; ');
+  if (!parsed.success) return invalidOperation(item, parsed.issues);
   const { client, begin, end, revision } = parsed.output;
   const isKnown = end !== undefined && end !== null;
-  if (isKnown && end < begin) return `the end time (${end}) is before the start time (${begin})`;
+  if (isKnown && end < begin)
+    return {
+      type: 'error',
+      line: at,
+      message: `the end time (${end}) is before the start time (${begin})`,
+    };
   const counted = (instant: number | bigint): number =>
     typeof instant === 'bigint' ? Number(instant - since) : instant - Number(since);
-  const actions = 'ops' in parsed.output ? parsed.output.ops : [parsed.output];
-  const unknownFields = unknownFieldsIn(json);
-  // Otherwise, a read whose end time has a different name would have its result ignored.
-  const hasMisnamedEnd =
-    end === undefined &&
-    isMap(json) &&
-    unknownFields.some((field) => !extraFields.has(field) && v.is(time, json[field]));
-  for (const action of actions) {
-    const hasResult = action.op === 'get' && action.value !== undefined;
-    const field = hasResult && hasMisnamedEnd ? 'end' : missingField(action, isKnown);
-    if (field !== undefined)
-      return gapError(at, { type: 'field', operation: action.op, field, unknownFields });
+  const { ok, key } = parsed.output;
+  const actions =
+    'ops' in parsed.output
+      ? parsed.output.ops.map((action) => ({
+          ...action,
+          key: action.key || key,
+          // No action of a rejected transaction ran, not even a comparison.
+          ...(isKnown && !ok && { op: 'get' as const, ok }),
+        }))
+      : [parsed.output];
+  for (const [index, action] of actions.entries()) {
+    const field = missingField(action, isKnown);
+    if (field === undefined) continue;
+    const { unknownFields } = elementAt(writtenFieldsOf(item), index);
+    return gapError(at, { type: 'field', operation: action.op, field, unknownFields });
   }
   const steps = actions.map((one) => stepOf(one, isKnown));
   const times = [String(begin), isKnown ? String(end) : undefined] as const;
@@ -193,32 +238,30 @@ export function readJsonLines(content: string): HistoryResult {
   const items = itemsOf(content);
   if ('type' in items) return items;
   const since = BigInt(/"begin"\s*:\s*"?(\d{16,})/.exec(content)?.[1] ?? 0);
-  const extraFields = new Set(
-    items.flatMap(({ json }) => (isMap(json) && 'end' in json ? unknownFieldsIn(json) : [])),
-  );
-  const areEvents = items.some(({ json }) => isMap(json) && 'type' in json && 'process' in json);
+  const count = (names: readonly string[]): number =>
+    items.flatMap(({ json }) => names.filter((one) => isMap(json) && one in json)).length;
+  // Any one of these fields may be misnamed, or be an extra field of the other format.
+  const areEvents = count(['type', 'process', 'f']) > count(['client', 'begin', 'op', 'ops']);
   const operations: JepsenOperation[] = [];
   const events: HistoryEvent[] = [];
-  for (const { line, json } of items) {
-    const read = areEvents
-      ? isMap(json)
-        ? eventOf(json, line)
-        : 'no object'
-      : operationOf(json, line, { since, extraFields });
-    if (typeof read === 'string') return { type: 'error', line, message: read };
+  for (const item of items) {
+    const { line, json } = item;
+    if (!isMap(json)) return { type: 'error', line, message: 'expected an object' };
+    const read = areEvents ? eventOf(json, line) : operationOf(item, since);
     if ('steps' in read) operations.push(read);
     else if (read.type === 'error') return read;
     else events.push(read);
   }
   if (areEvents) return operationsOf(events, false);
+  const written = items.flatMap(writtenFieldsOf);
+  const misnamed = findMisnamedField(written);
+  if (misnamed !== undefined) return misnamed;
   operations.sort((a, b) => a.invokedAt - b.invokedAt);
   return {
     type: 'ok',
     operations,
     nilReads: 0,
-    unknownFields: unknownFieldsIn(
-      items.find(({ line }) => line === operations[0]?.lines[0])?.json,
-    ),
+    unknownFields: [...new Set(written.flatMap(({ unknownFields }) => unknownFields))],
     isLog: true,
     isVersioned: false,
   };

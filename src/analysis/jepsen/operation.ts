@@ -48,7 +48,7 @@ export type HistoryResult =
       readonly isVersioned: boolean;
       /** Number of finished operations that read nil, in a format where that means any value. */
       readonly nilReads: number;
-      /** The unknown fields on the first operation's line. */
+      /** The unknown fields of all client operations. */
       readonly unknownFields: readonly string[];
     }
   | HistoryError;

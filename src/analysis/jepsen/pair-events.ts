@@ -1,6 +1,7 @@
 /** Pairs each invocation with its completion to form an operation. */
 
 import type { HistoryEvent } from '#analysis/jepsen/event.ts';
+import { findMisnamedField, type WrittenFields } from '#analysis/jepsen/misnamed-field.ts';
 import { gapError } from '#analysis/jepsen/missing-field.ts';
 import type { JepsenOperation, HistoryResult, OperationStep } from '#analysis/jepsen/operation.ts';
 import { withoutTuples } from '#analysis/jepsen/tuples.ts';
@@ -104,6 +105,23 @@ function stepsOf(
   }
 }
 
+/** @param isKeyed whether the values contain the keys */
+function writtenFieldsOf(events: readonly HistoryEvent[], isKeyed: boolean): WrittenFields[] {
+  const started = new Set<string>();
+  return events.map(({ line, process, type, f, value, fields, unknownFields }) => {
+    // A completion's key counts only if its invocation was cut off.
+    const givesKey =
+      (type === 'invoke' || !started.has(process)) && !isKeyed && !isTransaction(value);
+    if (type === 'invoke') started.add(process);
+    else started.delete(process);
+    const relevant = [
+      ...(type === 'invoke' || type === 'ok' ? ['value' as const] : []),
+      ...(givesKey ? ['key' as const] : []),
+    ];
+    return { line, operation: f, fields, unknownFields, relevant };
+  });
+}
+
 /**
  * Pairs events into operations. One that never completed may have taken effect at any time, or not
  * at all.
@@ -115,7 +133,7 @@ export function operationsOf(
   isAnswerCertain: boolean,
 ): HistoryResult {
   // The nemesis's faults are logged alongside client events.
-  const { events, isVersioned } = withoutTuples(
+  const { events, isKeyed, isVersioned } = withoutTuples(
     given.filter(({ process }) => !/^:?nemesis/.test(process)),
   );
   const open = new Map<string, readonly [asked: HistoryEvent, at: number]>();
@@ -174,6 +192,8 @@ export function operationsOf(
     const problem = end(asked, at, undefined, Infinity);
     if (problem !== undefined) return problem;
   }
+  const misnamed = findMisnamedField(writtenFieldsOf(events, isKeyed));
+  if (misnamed !== undefined) return misnamed;
   operations.sort((a, b) => a.invokedAt - b.invokedAt);
   return {
     type: 'ok',
@@ -182,7 +202,7 @@ export function operationsOf(
       ({ returnedAt, steps }) =>
         returnedAt < Infinity && steps.some((step) => step.type === 'read' && !step.isKnown),
     ).length,
-    unknownFields: events.find(({ line }) => line === operations[0]?.lines[0])?.unknownFields ?? [],
+    unknownFields: [...new Set(events.flatMap(({ unknownFields }) => unknownFields))],
     isLog: isAnswerCertain,
     isVersioned,
   };

@@ -48,13 +48,15 @@ function shapeOf(events: readonly HistoryEvent[]): Shape {
 /** Extracts keys and versions from the values. */
 export function withoutTuples(events: readonly HistoryEvent[]): {
   readonly events: readonly HistoryEvent[];
+  readonly isKeyed: boolean;
   readonly isVersioned: boolean;
 } {
   const { isKeyed, isVersioned } = shapeOf(events);
-  if (!isKeyed && !isVersioned) return { events, isVersioned };
+  if (!isKeyed && !isVersioned) return { events, isKeyed, isVersioned };
   const plain = events.map((event): HistoryEvent => {
     let { key, value, version } = event;
-    if (!REGISTER.has(event.f) || !isList(value)) return event;
+    // A completion need not repeat the operation's name.
+    if ((event.f !== '' && !REGISTER.has(event.f)) || !isList(value)) return event;
     if (isKeyed) {
       const [name, ...rest] = value;
       key = textOf(name);
@@ -67,5 +69,5 @@ export function withoutTuples(events: readonly HistoryEvent[]): {
     }
     return { ...event, key, value, version };
   });
-  return { events: plain, isVersioned };
+  return { events: plain, isKeyed, isVersioned };
 }

@@ -31,6 +31,8 @@ function canonicalJson(plain: Plain): string {
   return `{${names.map((name) => `${JSON.stringify(name)}:${canonicalJson(plain[name])}`).join(',')}}`;
 }
 
+export const DEPTH_MAX = 64;
+
 /** Checks the nesting depth, which the recursive functions here rely on. */
 export const isDeeperThan = (plain: Plain, depth: number): boolean =>
   typeof plain === 'object' &&

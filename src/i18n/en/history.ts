@@ -1,12 +1,13 @@
 /** English messages for checking an imported history. */
 
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
-import type {
-  HistoryCheckResult,
-  HistoryError,
-  HistoryModel,
-  HistoryPosition,
-  StaleRead,
+import {
+  quoteFields,
+  type HistoryCheckResult,
+  type HistoryError,
+  type HistoryModel,
+  type HistoryPosition,
+  type StaleRead,
 } from '#protocol/explain/client-history.ts';
 
 type Judged = Extract<HistoryCheckResult, { readonly type: 'judged' }>;
@@ -37,8 +38,8 @@ export const englishHistory = defineNamespace('history', {
   },
   staleRead: ({ client, value, newer }: StaleRead, nameOf: (client: string) => string): string =>
     `Not linearizable: ${nameOf(client)} read ${value} after ${newer.client === client ? 'it' : nameOf(newer.client)} had already ${newer.type === 'read' ? 'read' : 'written'} ${newer.value}.`,
-  unchecked: ({ count, unknownOutcomes, nilReads }: Judged): string =>
-    `${unknownOutcomes} of ${count} ${count === 1 ? 'operation' : 'operations'} had no known outcome.${nilReads === 0 ? '' : ` ${nilReads} read nil, which this format treats as any value.`}`,
+  unchecked: ({ count, unknownOutcomes, nilReads, unknownFields }: Judged): string =>
+    `${unknownOutcomes} of ${count} ${count === 1 ? 'operation' : 'operations'} had no known outcome.${nilReads === 0 ? '' : ` ${nilReads} read nil, which this format treats as any value.`}${unknownFields.length === 0 ? '' : ` Ignored fields: ${quoteFields(unknownFields)}.`}`,
   conflict: (shown: number, count: number): string =>
     `The conflict involves ${shown} of the ${count} operations in the file.`,
   explained: {

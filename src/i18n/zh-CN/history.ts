@@ -1,15 +1,22 @@
 /** Chinese messages for checking an imported history. */
 
 import type { englishHistory } from '#i18n/en/history.ts';
-import type { HistoryGap } from '#protocol/explain/client-history.ts';
+import { quoteFields, type HistoryGap } from '#protocol/explain/client-history.ts';
+
+function problemText(gap: HistoryGap): string {
+  switch (gap.type) {
+    case 'field':
+      return `${gap.operation === '' ? '该操作' : `${gap.operation} `}缺少 "${gap.field}" 字段`;
+    case 'time':
+      return `"${gap.field}" 的值是 ${gap.found}，但它必须是数字，例如自 1970 年起的毫秒数`;
+    case 'nothing-finished':
+      return '没有任何操作完成，因此没有可检查的响应';
+  }
+}
 
 function gapText(gap: HistoryGap): string {
-  const problem =
-    gap.type === 'field'
-      ? `${gap.operation} 缺少 "${gap.field}" 字段`
-      : '没有任何操作完成，因此没有可检查的响应';
-  const names = gap.unknownFields.map((name) => JSON.stringify(name)).join('、');
-  return `${problem}${names === '' ? '' : `（未知字段：${names}）`}。`;
+  const names = quoteFields(gap.unknownFields, '、');
+  return `${problemText(gap)}${names === '' ? '' : `（未知字段：${names}）`}。`;
 }
 
 export const messages: typeof englishHistory = {
@@ -29,8 +36,8 @@ export const messages: typeof englishHistory = {
   },
   staleRead: ({ client, value, newer }, nameOf) =>
     `不可线性化：${nameOf(newer.client)} 已经${newer.type === 'read' ? '读到' : '写入'} ${newer.value}，之后 ${nameOf(client)} 却读到${value === 'nothing' ? '空值' : ` ${value}`}。`,
-  unchecked: ({ count, unknownOutcomes, nilReads }) =>
-    `${count} 个操作中有 ${unknownOutcomes} 个结果未知。${nilReads === 0 ? '' : `另有 ${nilReads} 个读到 nil，这种格式将其视为任意值。`}`,
+  unchecked: ({ count, unknownOutcomes, nilReads, unknownFields }) =>
+    `${count} 个操作中有 ${unknownOutcomes} 个结果未知。${nilReads === 0 ? '' : `另有 ${nilReads} 个读到 nil，这种格式将其视为任意值。`}${unknownFields.length === 0 ? '' : `已忽略的字段：${quoteFields(unknownFields, '、')}。`}`,
   conflict: (shown, count) => `矛盾涉及文件中 ${count} 个操作里的 ${shown} 个。`,
   explained: {
     linearizable: '每个横条从请求延续到响应，右端开口表示结果未知。竖线标出操作可能生效的时刻。',

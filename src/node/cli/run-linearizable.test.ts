@@ -30,7 +30,7 @@ it('gives no verdict and no count of violations for an unreadable file', async (
   expect(await check(PUT.replace('"end"', '"finish"'))).toEqual({
     code: 2,
     lines: [
-      'h0: line 1: no operation finished, so there is no response to check (unknown field: "finish")',
+      'h0: line 1: put has no "end" (unknown field: "finish")',
       'No history was checked, 1 unreadable',
     ],
   });
@@ -44,4 +44,10 @@ it('counts unknown outcomes and unreadable files', async () => {
     '  1 of 2 operations had no known outcome',
   ]);
   expect(lines.at(-1)).toBe('1 histories, 0 violations, 1 unreadable');
+});
+
+it('lists the fields that a verdict ignored', async () => {
+  const { code, lines } = await check(PUT.replace('{', '{"node":"n1","took":3,'));
+  expect(code).toBe(0);
+  expect(lines).toContain('  ignored fields: "node", "took"');
 });

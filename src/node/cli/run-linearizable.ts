@@ -12,6 +12,7 @@ import { formatClientOperation } from '#analysis/jepsen/format-operation.ts';
 import type { JepsenOperation } from '#analysis/jepsen/operation.ts';
 import { parseTypedValue } from '#analysis/jepsen/value.ts';
 import { defineSubcommand, UsageError, type ParsedArguments } from '#node/cli/subcommand.ts';
+import { quoteFields } from '#protocol/explain/client-history.ts';
 
 const HELP = `Usage: etcd-playground linearizable FILE… [options]
 
@@ -20,7 +21,7 @@ Knossos or Porcupine, or one in the playground's JSON lines format.
 
 Each file is reported as "linearizable", as "not linearizable" with a minimal set of conflicting
 operations, or as "undecided" if the search gave up. Each verdict says how many operations had no known
-outcome.
+outcome, and lists the fields that it ignored.
 
   --model NAME      override the detected model: ${MODELS.join(', ')}
   --initial VALUE   set the initial value; '?' uses the first value read
@@ -78,10 +79,11 @@ function checkFile(
         : `line ${judged.line}: ${judged.message}`,
     );
   }
-  const { verdict, operations, unknownOutcomes, nilReads } = judged;
+  const { verdict, operations, unknownOutcomes, nilReads, unknownFields } = judged;
   const unchecked = [
     `  ${unknownOutcomes} of ${operations.length} operations had no known outcome`,
     ...(nilReads > 0 ? [`  ${nilReads} read nil, which this format treats as any value`] : []),
+    ...(unknownFields.length > 0 ? [`  ignored fields: ${quoteFields(unknownFields)}`] : []),
   ];
   switch (verdict.type) {
     case 'linearizable':

@@ -42,10 +42,14 @@ export interface StaleRead {
 }
 
 /** A fact that a history lacks. One of the unknown fields may have it under a different name. */
-export type HistoryGap = { readonly unknownFields: readonly string[] } & (
-  | { readonly type: 'field'; readonly operation: string; readonly field: string }
-  | { readonly type: 'nothing-finished' }
-);
+export type HistoryGap = { readonly unknownFields: readonly string[] } &
+  /** `operation` is empty if the line does not name it. */
+  (
+    | { readonly type: 'field'; readonly operation: string; readonly field: string }
+    /** `found` is the field's value, as JSON. */
+    | { readonly type: 'time'; readonly field: string; readonly found: string }
+    | { readonly type: 'nothing-finished' }
+  );
 
 export interface HistoryError {
   readonly type: 'error';
@@ -66,6 +70,8 @@ export type HistoryCheckResult =
       readonly unknownOutcomes: number;
       /** Number of finished operations that read nil, in a format where that means any value. */
       readonly nilReads: number;
+      /** Names of the fields that the check ignored. */
+      readonly unknownFields: readonly string[];
       /** Possible initial values, as text. */
       readonly initial: readonly string[];
       readonly staleRead: StaleRead | undefined;
@@ -76,3 +82,12 @@ export type HistoryCheckResult =
       readonly operations: readonly (ClientOperation & { readonly place: HistoryPosition })[];
     }
   | HistoryError;
+
+const FIELDS_MAX = 12;
+
+/** Quotes the names of a history's fields. A long list is cut short. */
+export const quoteFields = (names: readonly string[], separator = ', '): string =>
+  [
+    ...names.slice(0, FIELDS_MAX).map((name) => JSON.stringify(name)),
+    ...(names.length > FIELDS_MAX ? ['…'] : []),
+  ].join(separator);
