@@ -45,6 +45,15 @@ test('a pasted log gets a cause that can be watched, and Back returns to it', as
   await expect(page.getByRole('alert')).toContainText('report.pdf was not added: it looks like');
   await expect(filesOn(page)).toHaveText([/^pasted\.txt .*3 lines/]);
 
+  await page.getByLabel('Choose files…').setInputFiles({
+    name: 'quiet.log',
+    mimeType: 'text/plain',
+    buffer: Buffer.from('-- No entries --\n'),
+  });
+  await expect(filesOn(page).last()).toContainText('quiet.log no log entries');
+  await page.getByRole('button', { name: 'Remove quiet.log' }).click();
+  await expect(filesOn(page)).toHaveText([/^pasted\.txt .*3 lines/]);
+
   await cause.getByRole('button', { name: 'Watch it happen in the playground' }).click();
   await expect(playground.runLine).toBeVisible({ timeout: 60_000 });
   await expect(page.getByRole('status').filter({ hasText: 'Watch requests wait' })).toBeVisible();

@@ -14,6 +14,9 @@ const CLOCKS_AGREE = 50;
 export const formatElection = (election: ElectionAttempt, words: IncidentMessages): string =>
   words.election(election, ((election.to - election.from) / 1000).toFixed(1));
 
+export const formatEmptyFiles = (files: Incident['files'], words: IncidentMessages): string[] =>
+  files.flatMap(({ name, isEmpty }) => (isEmpty === true ? words.noEntries(name) : []));
+
 /** @param describe formats an event that only one log reports */
 export function formatUncertainties(
   { clocks, files, lanes, events }: Incident,
@@ -38,6 +41,7 @@ export function formatUncertainties(
   return [
     ...off,
     ...alone.map((event) => words.oneSided(describe(event), event.toldBy[0] ?? '')),
+    ...formatEmptyFiles(files, words),
     ...files.flatMap(({ name, lines, skipped }) =>
       skipped > 0 ? [words.skipped(skipped, lines, name)] : [],
     ),

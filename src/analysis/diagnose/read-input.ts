@@ -8,7 +8,7 @@ import type { Section } from '#analysis/diagnose/section.ts';
 import { statusLines } from '#analysis/diagnose/status/read-status.ts';
 import type { DiagnosisResult, FileSummary } from '#analysis/findings/diagnosis.ts';
 import type { LogRecord } from '#analysis/logs/log-record.ts';
-import { FileObserver, type ObservedFile } from '#analysis/incident/log/read-logs.ts';
+import { emptyFile, FileObserver, type ObservedFile } from '#analysis/incident/log/read-logs.ts';
 import {
   readChunks,
   type LogFile,
@@ -94,6 +94,8 @@ function* readFile(
   });
   if (error !== undefined && error.type !== 'empty') return error;
   reader.end();
+  const isEmpty = error !== undefined;
+  if (isEmpty) waiting.length = 0;
   const kind = typeOf(isGzip(given.bytes) ? utf8(text.slice(0, HEAD)) : given.bytes.slice(0, HEAD));
   const whole = {
     file,
@@ -102,7 +104,7 @@ function* readFile(
     text: withoutUserInfo(text).replace(/\n$/, ''),
   };
   const hasZeros = text.slice(0, HEAD).includes('\0');
-  const isText = isShort && !hasZeros && !BINARY_TYPES.has(kind);
+  const isText = isShort && !isEmpty && !hasZeros && !BINARY_TYPES.has(kind);
   const sections = isText ? splitSections(whole, linesOfEntries(waiting)) : [];
   const ofStatus = new Set(
     sections.flatMap(({ kind: one, section }) => (one === 'status' ? statusLines(section) : [])),
@@ -129,8 +131,11 @@ function* readFile(
     lines: reader.lines,
     notUnderstood: tally.notUnderstood,
     otherPrograms: tally.otherPrograms,
+    ...(isEmpty && { isEmpty }),
   };
-  const observed = yield* observer.end(reader.lines);
+  const observed = isEmpty
+    ? emptyFile(given.name, reader.lines)
+    : yield* observer.end(reader.lines);
   const logEntries = isLog ? tally.entries : 0;
   return {
     summary,

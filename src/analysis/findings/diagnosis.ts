@@ -86,6 +86,8 @@ export interface FileSummary {
   readonly notUnderstood: number;
   /** Lines that other programs wrote. */
   readonly otherPrograms: number;
+  /** Set if it has no entries, as when a member was quiet for the whole period. */
+  readonly isEmpty?: true;
   /**
    * The signal that ended its last run, and that run's length if it was short.
    * A stop is a finding only if the peers' logs show that the member stayed down.

@@ -27,7 +27,17 @@ export interface ReadingProgress {
   readonly characters: number;
 }
 
-/** Passes a file's text to `take` in chunks of whole lines. Returns the error, if any. */
+/** A blank line, or one that journalctl prints even if a unit logged nothing. */
+const NO_ENTRY = /^(?:-- (?:No entries|(?:Logs begin|Journal begins) at .*|Boot \w+|Reboot) --)?$/;
+
+/** Says that none of the files has an entry. */
+export const formatEmptyLogs = (names: readonly string[]): string =>
+  `${names.join(', ')}: ${names.length === 1 ? 'the file' : 'every file'} is empty or has no log entries`;
+
+/**
+ * Passes a file's text to `take` in chunks of whole lines. Returns the error, if any, which is
+ * `empty` for the log of a member that wrote nothing.
+ */
 export function* readChunks(
   { bytes }: LogFile,
   file: number,
@@ -37,7 +47,7 @@ export function* readChunks(
   let [characters, isBlank] = [0, true];
   for (let next = chunks.next(); ; next = chunks.next()) {
     if (next.done === true) return next.value ?? (isBlank ? { type: 'empty' } : undefined);
-    isBlank &&= next.value.trim() === '';
+    isBlank &&= next.value.split('\n').every((line) => NO_ENTRY.test(line.trim()));
     take(next.value);
     characters += next.value.length;
     yield { file, characters };

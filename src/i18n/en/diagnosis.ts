@@ -21,6 +21,7 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
     notUnderstood: (lines: number): string => `${lines.toLocaleString('en')} not understood`,
     otherPrograms: (lines: number): string => `${lines.toLocaleString('en')} from other programs`,
     finalStop: ENGLISH_LABELS.finalStop,
+    noEntries: ENGLISH_LABELS.noEntries,
     unrelated: 'nothing from etcd found',
   },
   empty: {
@@ -47,6 +48,7 @@ export const englishDiagnosis = defineNamespace('diagnosis', {
   cancel: 'Cancel',
   refused: {
     file: (name: string, reason: string): string => `${name} was not added: ${reason}`,
+    empty: 'The file is empty or has no log entries.',
     duplicate: 'it is already in the list.',
     opensElsewhere: 'it is a history, snapshot, run or lesson. Open it without other files.',
     failed: (detail: string): string =>

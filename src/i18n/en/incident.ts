@@ -236,6 +236,8 @@ export const englishIncident = defineNamespace('incident', {
   clockUnknown: (member: string): string =>
     `The logs do not show whether ${member}’s clock agrees with the others.`,
   oneSided: (event: string, member: string): string => `Only in ${member}’s log: ${event}`,
+  noEntries: (file: string): string =>
+    `${file} has no log entries, so only the other logs were used.`,
   skipped: (count: number, lines: number, file: string): string =>
     `${file}: ${count} of ${lines} lines are not from etcd and were skipped.`,
 });

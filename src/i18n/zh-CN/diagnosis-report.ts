@@ -28,6 +28,7 @@ export const messages: ReportLabels = {
   lineCounts: ({ lines, notUnderstood, otherPrograms }) =>
     `共 ${lines} 行，${notUnderstood} 行无法识别` +
     (otherPrograms === 0 ? '' : `，${otherPrograms} 行来自其他程序`),
+  noEntries: '没有日志记录',
   finalStop: (line, seconds) =>
     `etcd ${seconds === undefined ? '' : `启动 ${seconds} 秒后`}被信号停止（第 ${line} 行）`,
   nothingFound:

@@ -20,6 +20,7 @@ export const messages: typeof englishDiagnosis = {
     notUnderstood: (lines) => `${number(lines)} 行无法识别`,
     otherPrograms: (lines) => `${number(lines)} 行来自其他程序`,
     finalStop: report.finalStop,
+    noEntries: report.noEntries,
     unrelated: '没有 etcd 的内容',
   },
   empty: {
@@ -42,6 +43,7 @@ export const messages: typeof englishDiagnosis = {
   cancel: '取消',
   refused: {
     file: (name, reason) => `没有添加 ${name}：${reason}`,
+    empty: '文件是空的，或者没有日志记录。',
     duplicate: '它已经在列表中。',
     opensElsewhere: '它是历史、快照、运行或课程文件，请单独打开。',
     failed: (detail) => `诊断失败（${detail}）。如果文件很大，请只添加其中一部分。`,

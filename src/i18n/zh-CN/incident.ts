@@ -223,5 +223,6 @@ export const messages: typeof englishIncident = {
     `${member} 的时钟比其他成员${shift.startsWith('-') ? '快' : '慢'} ${shift.replace('-', '')} ms，已校正${doubt === undefined ? '' : `，误差不超过 ${doubt} ms`}。`,
   clockUnknown: (member) => `日志无法表明 ${member} 的时钟是否与其他成员一致。`,
   oneSided: (event, member) => `仅见于 ${member} 的日志：${event}`,
+  noEntries: (file) => `${file} 没有日志记录，因此只分析了其他日志。`,
   skipped: (count, lines, file) => `${file}：${lines} 行中有 ${count} 行不是 etcd 日志，已跳过。`,
 };

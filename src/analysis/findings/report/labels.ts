@@ -38,6 +38,8 @@ export interface ReportLabels {
   readonly members: string;
   readonly files: string;
   readonly lineCounts: (file: FileSummary) => string;
+  /** Replaces `lineCounts` for a file without entries. */
+  readonly noEntries: string;
   readonly finalStop: (line: number, seconds: number | undefined) => string;
   readonly nothingFound: string;
   /** Follows `nothingFound` if a file has a `finalStop`. */
@@ -81,6 +83,7 @@ export const ENGLISH_LABELS: ReportLabels = {
   lineCounts: ({ lines, notUnderstood, otherPrograms }) =>
     `${lines} ${lines === 1 ? 'line' : 'lines'}, ${notUnderstood} not understood` +
     (otherPrograms === 0 ? '' : `, ${otherPrograms} from other programs`),
+  noEntries: 'no log entries',
   finalStop: (line, seconds) =>
     `a signal stopped etcd${seconds === undefined ? '' : ` ${seconds} s after it started`} (line ${line})`,
   nothingFound:

@@ -39,7 +39,7 @@ export const fileDetails = (file: FileSummary, labels: ReportLabels): string =>
   [
     ...file.formats,
     ...(file.version === undefined ? [] : [`etcd ${file.version}`]),
-    labels.lineCounts(file),
+    file.isEmpty === true ? labels.noEntries : labels.lineCounts(file),
     ...(file.finalStop === undefined
       ? []
       : [labels.finalStop(file.finalStop.line, file.finalStop.seconds)]),

@@ -46,6 +46,8 @@ export interface FileCount {
   readonly lines: number;
   /** Number of lines that are not from etcd. */
   readonly skipped: number;
+  /** Set if it has no entries, as when a member was quiet for the whole period. */
+  readonly isEmpty?: true;
 }
 
 export type ReadLogsResult =
@@ -208,6 +210,11 @@ export interface ObservedFile {
   readonly parts: readonly LogPart[];
 }
 
+export const emptyFile = (name: string, lines: number): ObservedFile => ({
+  count: { name, lines, skipped: 0, isEmpty: true },
+  parts: [],
+});
+
 /** Groups a file's lines by source. */
 class Sources {
   private readonly file: number;
@@ -315,8 +322,9 @@ function* readFile(
     head ||= chunk.slice(0, 64 * 1024);
     reader.add(chunk);
   });
-  if (problem !== undefined) return problem;
+  if (problem !== undefined && problem.type !== 'empty') return problem;
   reader.end();
+  if (problem !== undefined) return emptyFile(given.name, reader.lines);
   if (observer.isLog) return yield* observer.end(reader.lines);
   const kind = kindOf(head);
   return kind === undefined && head.includes('\0')
@@ -350,7 +358,7 @@ export function combineFiles(
 }
 
 /**
- * Reads all files.
+ * Reads all files. Fails if one is not a log, or if all are empty.
  * @param year the year to assume if no line has one
  */
 export function* readLogs(
@@ -364,5 +372,7 @@ export function* readLogs(
     if ('type' in read) return { type: 'error', file: one.name, problem: read };
     observed.push(read);
   }
+  if (observed.every(({ count }) => count.isEmpty))
+    return { type: 'error', file: given[0]?.name ?? '', problem: { type: 'empty' } };
   return combineFiles(observed, year);
 }

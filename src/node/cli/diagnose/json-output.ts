@@ -81,6 +81,7 @@ export function jsonOutput(diagnosis: Diagnosis, advice: AdviceCatalog): string 
       lines: file.lines,
       notUnderstood: file.notUnderstood,
       otherPrograms: file.otherPrograms,
+      ...(file.isEmpty === true && { isEmpty: true }),
       ...(file.finalStop !== undefined && { finalStopLine: file.finalStop.line }),
     })),
   };

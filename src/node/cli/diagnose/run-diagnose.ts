@@ -5,7 +5,7 @@ import type { Diagnosis, DiagnosisResult } from '#analysis/findings/diagnosis.ts
 import { markdownReport } from '#analysis/findings/markdown-report.ts';
 import { printable } from '#analysis/findings/report/lines.ts';
 import { reproduceFinding } from '#analysis/findings/reproduce.ts';
-import type { LogReadError } from '#analysis/logs/log-file.ts';
+import { formatEmptyLogs, type LogReadError } from '#analysis/logs/log-file.ts';
 import { describeFileType } from '#base/files/file-type.ts';
 import { formatFileReadError } from '#base/files/read-error.ts';
 import { englishAdvice } from '#i18n/en/advice.ts';
@@ -41,6 +41,8 @@ function runToEnd(files: readonly InputFile[]): DiagnosisResult {
 function diagnoseFiles(files: readonly InputFile[]): Diagnosis {
   const result = runToEnd(files);
   if (result.type === 'ok') return result.diagnosis;
+  if (result.problem.type === 'empty')
+    throw new InputError(formatEmptyLogs(files.map(({ name }) => name)));
   const message = `${result.file}: ${formatProblem(result.problem)}`;
   const rest = files.filter(({ name, isFromFolder }) => name !== result.file || !isFromFolder);
   if (rest.length === 0 || rest.length === files.length) throw new InputError(message);

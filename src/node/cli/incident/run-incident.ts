@@ -5,6 +5,7 @@ import { join } from 'node:path';
 
 import { errorMessage } from '#base/error-message.ts';
 import { englishIncident } from '#i18n/en/incident.ts';
+import { formatEmptyFiles } from '#i18n/incident-uncertainties.ts';
 import { loadMessages } from '#i18n/registry/translations.ts';
 import { explain } from '#node/cli/incident/explain.ts';
 import { reproducibleScenario } from '#node/cli/incident/scenario.ts';
@@ -15,7 +16,7 @@ import type { Incident } from '#analysis/incident/incident.ts';
 import { partStartTimes, reproduciblePart } from '#analysis/incident/parts.ts';
 import { analyzeIncident } from '#analysis/incident/analyze.ts';
 import { formatLogTime } from '#analysis/logs/time.ts';
-import type { LogFile, LogReadError } from '#analysis/logs/log-file.ts';
+import { formatEmptyLogs, type LogFile, type LogReadError } from '#analysis/logs/log-file.ts';
 import { LANGUAGE_CHOICES, LANGUAGE_OPTION, readLanguage } from '#node/cli/language-option.ts';
 import {
   defineSubcommand,
@@ -41,7 +42,7 @@ Options:
   --json       print the full analysis as JSON, with the supporting log lines
   --help       show this help
 
-The exit code is 2 if a file is unreadable or not an etcd log, or if the arguments are wrong.
+The exit code is 2 if a file is unreadable or not an etcd log, if all are empty, or if the arguments are wrong.
 With --scenario, it is 1 if no scenario can be generated.`;
 
 const OPTIONS = {
@@ -105,10 +106,12 @@ function analyzeFiles(paths: readonly string[]): Incident {
     while (step.done !== true) step = steps.next();
     const result = step.value;
     if (result.type === 'ok') return result.incident;
+    if (result.problem.type === 'empty')
+      throw new InputError(formatEmptyLogs(logs.map(({ name }) => name)));
     const message = `${result.file}: ${formatLogError(result.problem)}`;
     const isOther =
       files.some(({ file, isFound }) => file === result.file && isFound) &&
-      ['no-log', 'empty'].includes(result.problem.type);
+      result.problem.type === 'no-log';
     if (!isOther || logs.length === 1) throw new InputError(message);
     console.error(`${message}, skipped`);
     logs = logs.filter(({ name }) => name !== result.file);
@@ -134,6 +137,9 @@ async function report({ values, positionals }: ParsedArguments<typeof OPTIONS>):
   const words = await loadMessages(englishIncident, readLanguage(values.lang));
   if (positionals.length === 0) throw new UsageError('missing FILE argument');
   const incident = analyzeFiles(positionals);
+  // The other two formats say this themselves.
+  if (values.json !== true && values.explain !== true)
+    for (const note of formatEmptyFiles(incident.files, words)) console.error(note);
   if (values.json === true) console.log(asJson(incident));
   else if (values.explain === true) console.log(explain(incident, words).join('\n'));
   else if (values.scenario === true) {

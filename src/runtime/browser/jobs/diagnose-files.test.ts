@@ -30,13 +30,19 @@ it('diagnoses the usable files and says why each other one is not', async () => 
     ['cut.log.gz', gzipSync(utf8(log(2))).subarray(0, 40)],
     ['good.log', log(2)],
   );
-  expect(diagnosis?.files.map(({ name }) => name)).toEqual(['good.log']);
+  expect(diagnosis?.files.map(({ name }) => name)).toEqual(['empty.log', 'good.log']);
+  expect(diagnosis?.timeline?.incident.files[0]?.isEmpty).toBe(true);
   expect(refusals).toEqual([
-    { type: 'empty' },
+    undefined,
     { type: 'no-log', kind: 'image' },
     { type: 'damaged-gzip' },
     undefined,
   ]);
+});
+
+it('refuses logs that are all empty', async () => {
+  const { refusals } = await run(['a.log', ''], ['b.log', '-- No entries --\n']);
+  expect(refusals).toEqual([{ type: 'empty' }, { type: 'empty' }]);
 });
 
 it('names the size limit of a configuration', async () => {

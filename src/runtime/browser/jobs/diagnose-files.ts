@@ -59,7 +59,6 @@ async function read(file: File, earlier: readonly Input[]): Promise<Bytes | Refu
   const buffer = await file.arrayBuffer().catch(() => undefined);
   if (buffer === undefined) return { type: 'unreadable' };
   const bytes = new Uint8Array(buffer);
-  if (bytes.length === 0) return { type: 'empty' };
   if (earlier.some((input) => input.file.name === file.name && equalBytes(input.bytes, bytes)))
     return { type: 'duplicate' };
   return opensElsewhere(file.name, bytes) ? { type: 'opens-elsewhere' } : bytes;

@@ -25,6 +25,7 @@ function Refusals({ refused, done }: DiagnosisState): JSX.Element {
   const { reason: describe } = useMessages().files;
   const messages = useMessages(englishDiagnosis).refused;
   const reasonText = (reason: RefusedFile['reason']): string => {
+    if (reason.type === 'empty') return messages.empty;
     if (reason.type === 'duplicate') return messages.duplicate;
     if (reason.type === 'opens-elsewhere') return messages.opensElsewhere;
     if (reason.type === 'failed') return messages.failed(reason.detail);

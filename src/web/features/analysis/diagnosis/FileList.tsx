@@ -11,6 +11,7 @@ import { formatByteSize } from '#web/shared/text/format-byte-size.ts';
 function Summary({ file }: { readonly file: FileSummary }): JSX.Element {
   const messages = useMessages(englishDiagnosis).files;
   const { kinds, formats, version, lines, notUnderstood, otherPrograms, finalStop } = file;
+  if (file.isEmpty === true) return <span className="quiet">{messages.noEntries}</span>;
   const parts =
     kinds.length === 0
       ? [messages.lines(lines), messages.unrelated]
