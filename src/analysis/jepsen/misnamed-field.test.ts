@@ -181,3 +181,10 @@ it.each(['node', 'latency', 'trace_id'])('does not take %s for the key of a regi
   const lines = events((call, value) => ({ value, [name]: call.client }))(calls);
   expect(checkHistoryFile(edn(lines))).toMatchObject({ verdict: { type: 'linearizable' } });
 });
+
+it("does not take an operation's ID for the key of a register", () => {
+  const calls = callsOf([], 'none').filter(({ key }) => key === 'x');
+  const lines = operations(({ op, value }) => ({ op, value }))(calls);
+  const judged = checkHistoryFile(json(lines.map((line, id) => ({ ...line, id }))));
+  expect(judged).toMatchObject({ verdict: { type: 'linearizable' }, unknownFields: ['id'] });
+});

@@ -87,7 +87,8 @@ function behavesLike(
       relevant.includes(field) ? [asText(fields[name])] : [],
     );
   const values = new Set(valuesOf(all));
-  if (field === 'key') return values.size > 1;
+  // A key recurs, unlike an operation's ID, except in the shortest histories.
+  if (field === 'key') return values.size > 1 && values.size < Math.max(4, valuesOf(all).length);
   // Most writes get a new revision, and a read repeats the revision of a write.
   const writes = valuesOf(all.filter(({ operation }) => operation === 'put'));
   const written = new Set(valuesOf(all.filter(({ operation }) => operation !== 'get')));
