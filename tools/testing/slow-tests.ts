@@ -67,6 +67,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/run/command-form.test.ts',
   'src/runtime/run/fastest.test.ts',
   'src/runtime/run/refused-write.test.ts',
+  'src/runtime/share/released-load.test.ts',
   'src/runtime/share/released-options.test.ts',
   'src/runtime/share/released-packs.test.ts',
   'src/runtime/share/released-requests.test.ts',
