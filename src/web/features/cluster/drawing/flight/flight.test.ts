@@ -313,6 +313,18 @@ describe('beside a client whose put is waiting', () => {
       .filter(([first]) => !/^p.*r\b/.test(first ?? ''));
     expect(unnamed).toEqual([]);
   });
+
+  it.each([
+    ['x=v2', /^x=v2\b/],
+    ['config=v2', /^v2\b/],
+    ['x=v1', /^v1\b/],
+  ])('a tally of %s has its key only if the put gives another key that value', (label, name) => {
+    const tally: TallyView = { ...copies, entry: { ...entry, label }, outcome: 'reached' };
+    const texts = scenes
+      .flatMap((scene) => placeMeters(scene, [tally]).meters)
+      .map((meter) => meterLines(meter, english).join(' '));
+    expect(texts.filter((text) => !name.test(text))).toEqual([]);
+  });
 });
 
 it.each([

@@ -72,6 +72,8 @@ export interface MeterShape {
   readonly pointer: string;
   /** Set during a glide, while the meter would cover something. */
   readonly isHidden?: boolean;
+  /** The clients' requests in the same drawing, which the meter must not seem to be about. */
+  readonly requests?: readonly string[];
 }
 
 type MeterPlace = Omit<MeterShape, 'tally'>;
@@ -202,8 +204,9 @@ export function placeMeters(scene: ClusterViewScene, tallies: readonly TallyView
     found = { key, places, space };
     searches.set(scene.space, found);
   }
+  const requests = scene.clients.flatMap(({ request }) => request ?? []);
   const meters = found.places.flatMap((place, at) =>
-    place ? { ...place, tally: elementAt(tallies, at) } : [],
+    place ? { ...place, tally: elementAt(tallies, at), requests } : [],
   );
   return { meters, space: found.space };
 }

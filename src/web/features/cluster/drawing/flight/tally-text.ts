@@ -30,13 +30,20 @@ function stateOf(tally: TallyView, words: LocaleMessages['tally']): readonly [st
 }
 
 /** Returns the name of the entry or read that a tally counts. An election needs none. */
-function nameOf({ subject, entry }: TallyView, words: LocaleMessages): string | undefined {
+function nameOf(
+  { subject, entry }: TallyView,
+  words: LocaleMessages,
+  requests: readonly string[] = [],
+): string | undefined {
   if (subject === 'read') return words.tally.read;
-  // A value names its entry, unless it could be mistaken for a count.
-  return (
-    entry &&
-    (entry.label.replace(/^[^=]*=(?=\p{L})/u, '') || words.stage.entries(entry.index, entry.index))
+  if (entry === undefined) return undefined;
+  // A value names its entry, unless it could be mistaken for a count or for another key's value.
+  const [, key, value] = /^([^=]*)=(\p{L}.*)/su.exec(entry.label) ?? [];
+  const isShared = requests.some(
+    (each) => each.includes(` ${value}`) && !each.includes(` ${key} `),
   );
+  if (value !== undefined && !isShared) return value;
+  return entry.label || words.stage.entries(entry.index, entry.index);
 }
 
 export function tallyText(tally: TallyView, words: LocaleMessages): string {
@@ -56,8 +63,8 @@ function wordings(tally: TallyView, words: LocaleMessages['tally'], name: string
 }
 
 /** Yields ever shorter texts. A name loses its middle, as successive values differ at the end. */
-function* textsOf({ tally, form }: MeterShape, words: LocaleMessages): Generator<string> {
-  const name = nameOf(tally, words);
+function* textsOf({ tally, form, requests }: MeterShape, words: LocaleMessages): Generator<string> {
+  const name = nameOf(tally, words, requests);
   if (name === undefined) {
     const [short, long] = stateOf(tally, words.tally);
     return yield* form === 'compact' ? [short] : [long, short];
