@@ -332,6 +332,7 @@ it.each([
   ['wrapped', 120, 'x=configuration-1', ['configuration-1:', 'committed']],
   ['compact', 88, 'x=pear', ['pear ✓']],
   ['compact', 88, 'x=configuration-1', ['conf…ion-1 ✓']],
+  ['full', 184, 'load/39=1.3 . . . . . . . . . . . …', ['load/39=1.3 . …: committed']],
   ['narrow', 60, 'x=pear', ['pear ✓']],
 ] as const)('a %s meter of %i px words the commit of %s as %j', (form, width, label, lines) => {
   const tally: TallyView = { ...copies, entry: { ...entry, label }, outcome: 'reached' };

@@ -71,7 +71,9 @@ function* textsOf({ tally, form, requests }: MeterShape, words: LocaleMessages):
   }
   const all = charactersOf(name);
   const textsWith = (count: number): readonly string[] => {
-    const kept = all.toSpliced(Math.floor(count / 2), all.length - count, '…').join('');
+    // A long label has already lost its end, so only its start tells it apart.
+    const start = name.endsWith('…') ? count : Math.floor(count / 2);
+    const kept = all.toSpliced(start, all.length - count, '…').join('');
     return wordings(tally, words.tally, count === all.length ? name : kept);
   };
   const least = Math.min(all.length, NAME_MIN);
