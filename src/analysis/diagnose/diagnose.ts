@@ -71,7 +71,8 @@ function* diagnoseFiles(
     files,
     logs: attribution.streams.flatMap(({ stream: { period, hasInfo }, members: stated, label }) => {
       const writers = stated.size === 0 && label !== undefined ? [label] : [...stated];
-      return period === undefined ? [] : { writers, lastTime: period.to, hasInfo };
+      if (period === undefined) return [];
+      return { writers, firstTime: period.from, lastTime: period.to, hasInfo };
     }),
     platformSigns: input.platformSigns,
     members,

@@ -113,7 +113,11 @@ const dataReplaced: Proof = (facts, found) => {
   return [...repairs, ...disarmed(facts, 'CORRUPT').filter(isRepaired)];
 };
 
-const oneCluster: Proof = (facts) => {
+const oneCluster: Proof = (facts, { member }) => {
+  const known = findMember(facts.members, member);
+  // Without its own log, only its removal shows that the peers no longer contact it.
+  const departure = known?.hasLog === false ? departureOf(facts, known.id) : undefined;
+  if (departure !== undefined) return [departure];
   const ids = new Set(facts.members.flatMap(({ clusterId }) => clusterId ?? []));
   return ids.size > 1 ? [] : anyRenewed(facts);
 };

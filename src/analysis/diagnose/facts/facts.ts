@@ -12,6 +12,7 @@ import type { BorrowedId } from '#analysis/logs/members/borrowed-ids.ts';
 interface EtcdLog {
   /** The names or aliases of its writers. */
   readonly writers: readonly string[];
+  readonly firstTime: number;
   readonly lastTime: number;
   readonly hasInfo: boolean;
 }

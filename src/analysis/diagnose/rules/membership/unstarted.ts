@@ -41,7 +41,8 @@ const ownErrors = (member: string, started: readonly string[]): Rivals => ({
 
 function fromLog(facts: Facts, added: Occurrence): Unstarted[] {
   const { peerId: id, peerUrls } = added.values;
-  if (id === undefined || hasStarted(facts, id)) return [];
+  // A member logs its own addition when it starts.
+  if (id === undefined || id === added.origin.writerId || hasStarted(facts, id)) return [];
   const failures = facts
     .occurrences(...LINK_FAILURES)
     .filter(({ values, text }) => values.peerId === id && symptomOfError(text) !== undefined);

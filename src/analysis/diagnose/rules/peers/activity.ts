@@ -42,6 +42,8 @@ const inTimeOrder = (entries: readonly Entry[]): Entry[] =>
 const LIFE_EVENTS: ReadonlySet<IncidentEvent['what']> = new Set(['start', 'stop', 'kill']);
 /** A process logs nothing later than this many milliseconds after its peers notice its death. */
 export const LAST_WORDS = 1500;
+/** A process logs its settings within this many milliseconds of its first line. */
+const START_PREAMBLE = 1000;
 
 /** A kill that no peer noticed may have happened right after the member's last line. */
 const atEarliest = (event: IncidentEvent): IncidentEvent =>
@@ -70,6 +72,7 @@ export class Activity {
     const lives = groupBy(
       (incident?.events ?? [])
         .filter((event) => LIFE_EVENTS.has(event.what) && !this.isDisproved(event))
+        .filter((event) => !this.isGuessBeforeLog(event))
         .map(atEarliest),
       ({ member }) => nameOf(member),
     );
@@ -126,6 +129,24 @@ export class Activity {
     return next !== undefined && hasRestarted !== true;
   }
 
+  /**
+   * Returns whether only the peers suggest an exit or start, before a log that begins in the middle
+   * of a run. A firewall that resets connections looks the same to them.
+   */
+  private isGuessBeforeLog({ member, at, isSuggested }: IncidentEvent): boolean {
+    const name = nameOfMember(this.facts.members, member);
+    return isSuggested && at < this.lateStartOf(name);
+  }
+
+  /** Returns the time of a log's first line if the process was already running, or -Infinity. */
+  lateStartOf(member: string | undefined): number {
+    const own = this.logsOf(member).filter(({ writers }) => writers.length === 1);
+    if (own.length === 0) return -Infinity;
+    const first = Math.min(...own.map(({ firstTime }) => firstTime));
+    const start = this.entries.get(member)?.find(isStart)?.time ?? Infinity;
+    return start < first + START_PREAMBLE ? -Infinity : first + (this.shifts.get(member) ?? 0);
+  }
+
   hasLog(member: string | undefined): boolean {
     return findMember(this.facts.members, member)?.hasLog ?? false;
   }
@@ -171,7 +192,8 @@ export class Activity {
     if (from === undefined || to === undefined || !this.hasLog(member)) return false;
     const life = this.lives.get(member) ?? [];
     const last = life.findLast(({ at }) => at <= from);
-    const wasOff = last === undefined ? life[0]?.what === 'start' : last.what !== 'start';
+    const startsLater = life[0]?.what === 'start' && !life[0].isSuggested;
+    const wasOff = last === undefined ? startsLater : last.what !== 'start';
     return wasOff || life.some(({ at }) => at > from && at <= to);
   }
 

@@ -167,6 +167,13 @@ export const CAMPAIGNING: Rule = {
   cause: 'network',
   messages: [VOTE_REFUSED, CHANGES, LEADER_KNOWN, PEER_INACTIVE, ELECTION_STARTED],
   rivals: { why: 'same-member', causes: [...MEMBER_FAILURES, ...DELAYS, 'network'] },
-  proof: (facts, { member }) => loggedBy(facts, member, LEADER_KNOWN),
+  // Without its own log, the peers still show that it has won an election.
+  proof: (facts, { member }) =>
+    facts
+      .occurrences(LEADER_KNOWN)
+      .filter(
+        ({ member: writer, values: { leaderId = '' } }) =>
+          writer === member || nameOfMember(facts.members, leaderId) === member,
+      ),
   detect,
 };

@@ -23,7 +23,7 @@ import {
   type Detection,
   type Rule,
 } from '#analysis/diagnose/rules/rule.ts';
-import type { Values } from '#analysis/findings/diagnosis.ts';
+import type { KnownMember, Values } from '#analysis/findings/diagnosis.ts';
 import { BECAME_LEADER } from '#analysis/logs/messages/raft.ts';
 
 const MISMATCH_FIELDS = {
@@ -197,11 +197,20 @@ function detectSeparateClusters(facts: Facts): Detection[] {
           ?.at ?? 0,
     ),
   );
+  // A log that begins before a restore shows the member's old ID without its name.
+  const isFormerId = ({ name, id }: KnownMember): boolean => {
+    const last = activity.entries.get(name)?.at(-1);
+    const isSuccessor = (start: Occurrence): boolean =>
+      start.file === last?.file &&
+      start.source === last.source &&
+      start.line > last.line &&
+      (start.time ?? NaN) > (last.time ?? NaN);
+    return name === id && !starts.has(name) && [...starts.values()].some(isSuccessor);
+  };
   // A restore gives the cluster a new ID, so only members that ran at the same time count.
-  const running = facts.members.filter(
-    ({ name, hasLog, clusterId }) =>
-      hasLog && clusterId !== undefined && !activity.wasDown(name, latest + 1),
-  );
+  const running = facts.members
+    .filter(({ hasLog, clusterId }) => hasLog && clusterId !== undefined)
+    .filter((member) => !activity.wasDown(member.name, latest + 1) && !isFormerId(member));
   const clusters = [...groupBy(running, ({ clusterId }) => clusterId).values()].toSorted(
     (a, b) => b.length - a.length,
   );

@@ -11,7 +11,8 @@ import {
   type Entry,
 } from '#analysis/diagnose/rules/peers/activity.ts';
 import { LEADER_KNOWN } from '#analysis/diagnose/rules/peers/messages.ts';
-import { isLastSurvivor } from '#analysis/diagnose/rules/peers/silent-members.ts';
+import { isLastSurvivor, isUnwitnessed } from '#analysis/diagnose/rules/peers/silent-members.ts';
+import { LEADERLESS } from '#analysis/diagnose/rules/peers/spells.ts';
 import { clockTime } from '#analysis/diagnose/rules/performance/timing.ts';
 import { countOf, listOf, quote, type Detection } from '#analysis/diagnose/rules/rule.ts';
 import type { Values } from '#analysis/findings/diagnosis.ts';
@@ -37,6 +38,23 @@ const LASTING_ELECTIONS = 5;
 const linesWith = (lines: readonly Entry[], message: Entry['message']): Entry[] =>
   lines.filter((entry) => entry.message === message);
 
+const leaderAt = ({ incident, members }: Facts, time: number): string | undefined => {
+  const event = incident?.events.findLast(({ what, at }) => what === 'leader' && at < time);
+  return event && nameOfMember(members, event.member);
+};
+
+/** Returns whether the leader stepped down before its log begins, so perhaps before a partition. */
+function mayHaveHadNoLeader(facts: Facts, member: string, { at }: IncidentEvent): boolean {
+  const activity = activityOf(facts);
+  const leader = leaderAt(facts, at);
+  const since = activity.lateStartOf(leader);
+  if (leader === member || since < at || leaderAt(facts, since) !== leader) return false;
+  const first = activity.entries
+    .get(leader)
+    ?.find(({ message }) => message === LEADER_KNOWN || LEADERLESS.has(message));
+  return first !== undefined && first.message !== LEADER_KNOWN && first.message !== STEPPED_DOWN;
+}
+
 function partitionsOf(facts: Facts, member: string, events: readonly IncidentEvent[]): Partition[] {
   const activity = activityOf(facts);
   const own = (activity.entries.get(member) ?? [])
@@ -45,9 +63,10 @@ function partitionsOf(facts: Facts, member: string, events: readonly IncidentEve
   const leaders = own.filter(({ message }) => message === LEADER_KNOWN);
   const heals = events.filter(({ what }) => what === 'heal');
   return events.flatMap((cut) => {
-    if (cut.what !== 'cut' || cut.isSuggested) return [];
+    if (cut.what !== 'cut' || cut.isSuggested || mayHaveHadNoLeader(facts, member, cut)) return [];
     const healedAt = heals[firstFrom(heals, cut.at, true)]?.at;
     if (healedAt === undefined && isLastSurvivor(activity, member, cut.at)) return [];
+    if (isUnwitnessed(activity, member, cut.at, healedAt ?? activity.endOfLog(member))) return [];
     const lines = within(own, cut.from, healedAt ?? Infinity);
     // A member that has just started may campaign until the leader reconnects.
     if (lines.some(isStart) && linesWith(lines, ELECTION_STARTED).length < LASTING_ELECTIONS)
@@ -60,13 +79,10 @@ function partitionsOf(facts: Facts, member: string, events: readonly IncidentEve
 }
 
 /** Says who received the member's vote requests, and who the leader was. */
-function reachValues({ members, incident }: Facts, { cut, healedAt }: Partition): Values {
-  const peers = heardBy(cut).map((lane) => nameOfMember(members, lane));
+function reachValues(facts: Facts, { cut, healedAt }: Partition): Values {
+  const peers = heardBy(cut).map((lane) => nameOfMember(facts.members, lane));
   if (peers.length === 0) return {};
-  const leader = incident?.events.findLast(
-    ({ what, at }) => what === 'leader' && at < (healedAt ?? Infinity),
-  );
-  return { heardBy: listOf(peers), leader: leader && nameOfMember(members, leader.member) };
+  return { heardBy: listOf(peers), leader: leaderAt(facts, healedAt ?? Infinity) };
 }
 
 /**

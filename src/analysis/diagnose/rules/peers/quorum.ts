@@ -24,7 +24,7 @@ import {
   PUBLISH_FAILED,
   SHUTDOWN,
 } from '#analysis/diagnose/rules/peers/messages.ts';
-import { isLastSurvivor } from '#analysis/diagnose/rules/peers/silent-members.ts';
+import { isLastSurvivor, isUnwitnessed } from '#analysis/diagnose/rules/peers/silent-members.ts';
 import {
   attemptsOf,
   durationOf,
@@ -99,6 +99,7 @@ function isStray(spell: Spell, all: readonly Spell[], activity: Activity): boole
   const isLeaderless = (member: string | undefined, at: number): boolean =>
     all.some((other) => other.member === member && covers(other, at, 3 * timeout));
   if (spell.end === undefined && isLastSurvivor(activity, spell.member, from)) return false;
+  if (isUnwitnessed(activity, spell.member, from, spell.end?.at ?? to)) return false;
   const isLeading =
     (facts.incident?.lanes ?? [])
       .filter(

@@ -18,7 +18,7 @@ import {
   symptomOfError,
 } from '#analysis/diagnose/rules/peers/broken-links.ts';
 import { LINK_FAILURES, PEER_REMOVED, SHUTDOWN } from '#analysis/diagnose/rules/peers/messages.ts';
-import { PEER_ACTIVE } from '#analysis/logs/messages/links.ts';
+import { PEER_ACTIVE, STREAM_TIMEOUT } from '#analysis/logs/messages/links.ts';
 import { groupBy } from '#base/group-by.ts';
 
 export const isRefused = ({ text }: Entry): boolean => symptomOfError(text) === 'refused';
@@ -133,4 +133,23 @@ export function isLastSurvivor(
   return (
     witnesses.some((one) => nameOfMember(facts.members, one) !== member) && others.every(isSilent)
   );
+}
+
+/**
+ * Returns whether the other members' logs all miss a period in which one had no leader. The
+ * timeline then lets the last known leader lead on, although it may have failed too.
+ */
+export function isUnwitnessed(
+  activity: Activity,
+  member: string | undefined,
+  from: number,
+  to: number,
+): boolean {
+  const others = activity.facts.members.filter(({ name, hasLog }) => hasLog && name !== member);
+  // A quiet log also begins late, but it would have errors about a peer that is gone this long.
+  const beginsAfter = (name: string): boolean =>
+    to - from > 2 * STREAM_TIMEOUT && activity.lateStartOf(name) > to - LAST_WORDS;
+  const endsBefore = (name: string): boolean =>
+    activity.endOfLog(name) < Math.min(from, activity.lateStartOf(member));
+  return others.length > 0 && others.every(({ name }) => beginsAfter(name) || endsBefore(name));
 }

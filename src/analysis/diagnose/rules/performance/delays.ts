@@ -5,6 +5,7 @@
  */
 
 import type { Facts } from '#analysis/diagnose/facts/facts.ts';
+import { isAfter, latest } from '#analysis/diagnose/facts/starts.ts';
 import type { LogMessage, Occurrence, MessageKind } from '#analysis/logs/messages/log-message.ts';
 import {
   clockTime,
@@ -126,20 +127,25 @@ function findWakeUps(timeouts: readonly Occurrence[], active: readonly Occurrenc
 function findMissedElections(facts: Facts, stepDowns: readonly Occurrence[]): Occurrence[] {
   const timeout = facts.incident?.electionTimeout ?? SECOND;
   const gapMin = 1.5 * timeout;
-  const silent = stepDowns.filter(({ silenceBefore }) => (silenceBefore ?? 0) >= gapMin);
+  const silent = stepDowns.filter(({ silenceBefore }) => (silenceBefore ?? Infinity) >= gapMin);
   if (silent.length === 0) return [];
   const changes = facts.occurrences(LEADER_GONE);
   const gaveUp = facts.occurrences(GAVE_UP_LEADERSHIP);
   const wins = facts.occurrences(LEADER_FOUND);
+  const winnerOf = ({ values }: Occurrence): string | undefined => values.leaderId ?? values.selfId;
   return silent.flatMap((one) => {
-    const { time, silenceBefore = 0, values, member } = one;
+    const { time, values, member } = one;
     if (time === undefined) return [];
+    // The log of a quiet leader can begin when it resumes, so it may be silent since its election.
+    const elected = latest(
+      wins.filter((win) => winnerOf(win) === values.selfId && isAfter(one, win)),
+    );
+    const silenceBefore = one.silenceBefore ?? time - (elected?.time ?? -Infinity);
     if (gaveUp.some((other) => other.member === member && isNear(one, other, SECOND))) return [];
     // A follower that is cut off also gives up on a running leader, but cannot replace it.
     const isEarlierWin = (win: Occurrence): boolean => {
       const age = time - (win.time ?? time);
-      const winner = win.values.leaderId ?? win.values.selfId;
-      return winner !== values.selfId && age >= timeout / 2 && age <= silenceBefore;
+      return winnerOf(win) !== values.selfId && age >= timeout / 2 && age <= silenceBefore;
     };
     if (!one.text.includes('changed leader') && !wins.some(isEarlierWin)) return [];
     const gap = changes
