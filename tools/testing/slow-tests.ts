@@ -27,6 +27,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/node/cli/diagnose/closed-loop.test.ts',
   'src/node/cli/diagnose/collected-logs.test.ts',
   'src/node/cli/diagnose/generated-cuts.test.ts',
+  'src/node/cli/diagnose/late-starts.test.ts',
   'src/node/cli/diagnose/recorded-cuts.test.ts',
   'src/node/cli/diagnose/two-faults.test.ts',
   'src/node/cli/diagnose/cluster-faults.test.ts',
