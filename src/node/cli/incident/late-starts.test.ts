@@ -27,11 +27,7 @@ import {
 const NO_ENTRIES = '-- No entries --\n';
 
 const analyze = (files: Files) =>
-  analyzeAll(
-    Object.entries(files)
-      .filter(([, text]) => text !== NO_ENTRIES)
-      .map(([name, text]) => ({ name, bytes: utf8(text) })),
-  );
+  analyzeAll(Object.entries(files).map(([name, text]) => ({ name, bytes: utf8(text) })));
 
 const cutAt = (files: Files, time: number) => mapFiles(files, (text) => sinceOf(text)(time));
 
