@@ -203,7 +203,10 @@ export class RunsTab {
       await name.fill(`Was read ${runs.length}`);
       await name.press('Enter');
       await expect(this.ownRow).toContainText('Was read');
-      if ((await unread.count()) === 0) return runs;
+      // An earlier version leaves its run's row when it is renamed.
+      const versions = this.rows.locator('summary').first();
+      if ((await unread.count()) === 0 && (await versions.count()) === 0) return runs;
+      if ((await unread.count()) === 0) await versions.click();
       await unread.first().getByRole('button', { name: 'Open', exact: true }).click();
     }
   }

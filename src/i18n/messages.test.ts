@@ -187,7 +187,7 @@ const NOTICES: readonly Notice[] = [
   { type: 'second-tab' },
   { type: 'run-elsewhere' },
   { type: 'run-rebuilt' },
-  { type: 'run-named', change: { type: 'later', name: 'a', as: 'b' } },
+  { type: 'run-named', change: { type: 'later', name: 'a', other: 'b' } },
   { type: 'run-missing' },
   { type: 'run-unavailable' },
   { type: 'run-too-large' },

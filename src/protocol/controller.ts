@@ -23,11 +23,11 @@ import type { SpaceTimeData, HistoryQuery } from '#protocol/space-time.ts';
 import type { AnimationCommand } from '#protocol/lesson-animation.ts';
 import type { LessonSummary, LessonSheet, LessonView, OpenLessonResult } from '#protocol/lesson.ts';
 import type { RunAddress, SavedRunControls } from '#protocol/saved-runs.ts';
-import type { Plan, RunRenames } from '#protocol/course/plan.ts';
+import type { PlanControls } from '#protocol/course/plan.ts';
 import type { TakeoverView } from '#protocol/takeover.ts';
 import type {
   AddedRuns,
-  NameChange,
+  RunChange,
   OnRunProgress,
   NamedRunsFile,
   OpenFileResult,
@@ -116,13 +116,8 @@ export type Notice =
   | { readonly type: 'run-taken' }
   /** A part of the stored run was damaged, so it was replayed from its commands. */
   | { readonly type: 'run-rebuilt' }
-  /** Two runs had the same name, or a run had two names. */
-  | {
-      readonly type: 'run-named';
-      readonly change: NameChange;
-      /** Set if a stored run has a new name, which plans must follow. */
-      readonly rename?: RunRenames[number];
-    }
+  /** A file or an edit has changed the versions or the name of a stored run. */
+  | { readonly type: 'run-named'; readonly change: RunChange }
   /** A file that was opened during a lecture had plans. */
   | { readonly type: 'plans-restored'; readonly isSaved: boolean }
   /** Storage failed while all runs were being deleted. */
@@ -449,7 +444,7 @@ export interface RunControls {
     onProgress?: OnRunProgress,
   ): Promise<AddedRuns | undefined>;
   /** Exports all named runs, and the plans. Rejects if the list of runs cannot be read. */
-  exportNamedRuns(onProgress?: OnRunProgress, plans?: readonly Plan[]): Promise<NamedRunsFile>;
+  exportNamedRuns(onProgress?: OnRunProgress): Promise<NamedRunsFile>;
   /**
    * Begins a cluster with keys of a real one, and plays it until they are all there.
    * @param text the scenario that puts them
@@ -623,6 +618,7 @@ export interface SimController
     TimeControls,
     TerminalControls,
     RunControls,
+    PlanControls,
     SavedRunControls,
     BranchControls,
     BreakpointControls,

@@ -53,7 +53,7 @@ export interface RunDetails {
 
 export interface SavedRun {
   readonly id: string;
-  /** Empty unless the user has named the run. */
+  /** Empty unless the user has named the run. A date or a number is added to make it unique. */
   readonly name: string;
   readonly origin: RunOrigin;
   /** Undefined if the run could not be read. */
@@ -76,25 +76,42 @@ export interface SavedRun {
   readonly isUnchangedLesson?: boolean | undefined;
   /** Why the latest changes to this tab's run are not stored. An earlier state may still be. */
   readonly refusal?: 'storage-full' | 'no-storage' | undefined;
+  /**
+   * Set if plans play a different version of this run, and `current` is its name:
+   * - `earlier`: that one continues this one
+   * - `separate`: they were edited separately, and that one later
+   */
+  readonly standing?: { readonly type: 'earlier' | 'separate'; readonly current: string };
+  /** The run's earlier versions, from the most recently edited. Omitted if there are none. */
+  readonly earlier?: readonly SavedRun[];
 }
 
 /** Controls for the stored runs. */
 export interface SavedRunControls {
-  /** Returns this tab's run, followed by the others from the most recently changed. */
+  /**
+   * Returns this tab's run, followed by the others from the most recently changed. An earlier
+   * version is listed by itself only if it is this tab's.
+   */
   listRuns(): Promise<readonly SavedRun[]>;
   /** Updates the open run's name, which another tab may have changed. */
   refreshRunName(): Promise<void>;
   /** Switches to a stored or replaced run, and pauses. If that fails, a notice says why. */
   openSavedRun(id: string): Promise<void>;
   /**
-   * An empty name makes the run an unnamed one again. Rejects for an unchanged example or lesson.
+   * An empty name makes the run an unnamed one again. A version with a `standing` becomes a run of
+   * its own. Rejects for an unchanged example or lesson.
    * @returns false if the run has been deleted, or `taken` if another run has the name
    */
   renameRun(id: string, name: string): Promise<boolean | 'taken'>;
-  /** Deletes a run. If it is this tab's, a new cluster takes its place. */
+  /**
+   * Makes a version with a `standing` the one that plans play, and all others earlier versions. A
+   * tab that shows one of them switches to it. Resolves to false if it has been deleted.
+   */
+  returnToVersion(id: string): Promise<boolean>;
+  /** Deletes a run and its earlier versions. If it is this tab's, a new cluster takes its place. */
   deleteRun(id: string): Promise<void>;
   /** Deletes those of the runs that are still unnamed and not open, and returns their number. */
   deleteUnnamedRuns(ids: readonly string[]): Promise<number>;
-  /** Deletes every run that no other tab has open, and starts a new cluster. */
+  /** Deletes all plans and every run that no other tab has open, and starts a new cluster. */
   deleteStored(): Promise<void>;
 }

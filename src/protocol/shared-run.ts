@@ -1,6 +1,6 @@
 /** A run shared as a link or file, along with the sender's view options. */
 
-import type { PlanImport, RestoredPlan } from '#protocol/course/plan.ts';
+import type { RestoredPlan } from '#protocol/course/plan.ts';
 import type { LessonMistake } from '#protocol/lesson-mistake.ts';
 import type { UnsupportedFileType } from '#base/files/file-type.ts';
 import type { SensitiveKind } from '#base/files/sensitive-content.ts';
@@ -104,19 +104,33 @@ export interface RunNotAdded {
 }
 
 /**
- * How a conflict over `name` was resolved. `as` is the name that one of the runs has instead.
- * - `later`: a later version has taken the name, and the earlier one is kept
- * - `earlier`: an earlier or undated version was added
- * - `taken`: a different run has the name
- * - `renamed`: the run was renamed in the browser that saved the file
- * - `known`: the file's run was already stored under another name
- * - `separate`: the user has edited an earlier version, which is now a run of its own
+ * The effect of a file's run on a stored one, which is listed as `name`:
+ * - `later`: it continues that run, which was called `other`, and has replaced it
+ * - `renamed`: it is that run, which was called `other`
+ * - `earlier`: it is an earlier version, and is kept under that run
+ * - `known`: it is that run, which the file calls `other`
+ * - `taken`: it is a different run with the same name, and is listed as `other`
+ * - `file-plays`, `stored-plays`: the run was edited on both computers. Plans play the file's or
+ *   the stored version, and the other one is listed as `other`.
+ *
+ * `separate` means that the user has edited a version of that run which plans did not play.
  */
-export interface NameChange {
-  readonly type: 'later' | 'earlier' | 'taken' | 'renamed' | 'known' | 'separate';
+export interface RunChange {
+  readonly type:
+    | 'later'
+    | 'renamed'
+    | 'earlier'
+    | 'known'
+    | 'taken'
+    | 'file-plays'
+    | 'stored-plays'
+    | 'separate';
   readonly name: string;
-  readonly as: string;
+  readonly other: string;
 }
+
+export const isEditedOnBoth = ({ type }: RunChange): boolean =>
+  type === 'file-plays' || type === 'stored-plays';
 
 /** The number of a file's runs that have been saved or restored. */
 export interface RunProgress {
@@ -132,11 +146,9 @@ export interface AddedRuns {
   /** The number of runs that were already stored. */
   readonly known: number;
   readonly failed: readonly RunNotAdded[];
-  /** The page stores plans, so it applies this, and reports the result in `plans`. */
-  readonly planImport?: PlanImport;
+  /** Both are omitted if there are none. */
   readonly plans?: readonly RestoredPlan[];
-  /** Omitted if there are none. */
-  readonly changes?: readonly NameChange[];
+  readonly changes?: readonly RunChange[];
 }
 
 /**

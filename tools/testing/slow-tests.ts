@@ -46,6 +46,7 @@ export const SLOW_TESTS: readonly string[] = [
   'src/runtime/controller/decision-point.test.ts',
   'src/runtime/controller/run-switcher.test.ts',
   'src/runtime/controller/run-walk.test.ts',
+  'src/runtime/controller/version-walk.test.ts',
   'src/runtime/course/client-port.test.ts',
   'src/runtime/course/course.test.ts',
   'src/runtime/course/figure-8-endings.test.ts',

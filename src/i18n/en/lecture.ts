@@ -26,6 +26,7 @@ export const englishLecture = defineNamespace('lecture', {
     title: 'Plan your own lecture',
     about:
       'Choose lessons, examples and your own runs, and put them in order. Times include voting and discussion. This browser keeps every plan that you edit.',
+    loading: 'Loading your plans…',
     lesson: 'Lesson to add',
     example: 'Example to add',
     run: 'Run to add',
@@ -54,6 +55,9 @@ export const englishLecture = defineNamespace('lecture', {
       list: 'Your plans',
       option: (title: string, scenes: number): string =>
         `${title} · ${scenes === 1 ? '1 scene' : `${scenes} scenes`}`,
+      editedOnBoth: 'edited on both computers',
+      separate: (date: string): string =>
+        `This plan was edited on both computers. This version is from ${date}, and the list also has the later one. Delete the one that you do not need.`,
       linked: 'Not saved until you edit or name it',
       new: 'New plan',
       name: 'Plan name (optional)',

@@ -7,7 +7,7 @@ import type { ProcessStatus } from '#base/process-status.ts';
 import { defineNamespace } from '#i18n/registry/namespaces.ts';
 import type { FeedItem } from '#protocol/feed.ts';
 import type { Notice } from '#protocol/controller.ts';
-import type { NameChange } from '#protocol/shared-run.ts';
+import type { RunChange } from '#protocol/shared-run.ts';
 import type { MemberRole, MessageView, PeerProgress } from '#protocol/frame.ts';
 import { englishList } from '#i18n/en/cluster/list.ts';
 import { englishFact } from '#i18n/en/cluster/facts.ts';
@@ -72,14 +72,19 @@ const OLDER = {
     'This run was created by an earlier version of the playground, so its commands were replayed.',
 };
 
-const NAME_CHANGES: Record<NameChange['type'], (name: string, as: string) => string> = {
-  later: (name, as) => `${name} is now the newer version. The earlier one is kept as ${as}.`,
-  earlier: (name, as) => `${name} is unchanged. An earlier or undated version is kept as ${as}.`,
-  taken: (name, as) => `Two different runs were called ${name}, so one is kept as ${as}.`,
-  renamed: (name, as) => `${name} is now called ${as}, as in the file.`,
-  known: (name, as) => `The file’s ${name} is already here as ${as}.`,
-  separate: (name, as) =>
-    `You changed an earlier version, so ${as} is now a separate run. ${name} is unchanged.`,
+const RUN_CHANGES: Record<RunChange['type'], (name: string, other: string) => string> = {
+  later: (name, other) =>
+    `${other} is now the newer version${name === other ? '' : `, called ${name}`}. Yours is kept as an earlier version.`,
+  earlier: (name) => `${name} is unchanged. The file’s old copy is kept as an earlier version.`,
+  taken: (name, other) => `Two different runs are called ${name}, so one is listed as ${other}.`,
+  renamed: (name, other) => `${other} is now called ${name}, as in the file.`,
+  known: (name, other) => `The file’s ${other} is already here as ${name}.`,
+  'file-plays': (name, other) =>
+    `${name} was edited on both computers. Plans play the file’s version. This browser’s is listed as ${other}.`,
+  'stored-plays': (name, other) =>
+    `${name} was edited on both computers. Plans play this browser’s version. The file’s is listed as ${other}.`,
+  separate: (name, other) =>
+    `You changed ${other}, so Runs lists two versions of ${name}. Plans play the one edited last.`,
 };
 
 const RESULTS = {
@@ -560,9 +565,9 @@ export const english = defineNamespace('page', {
             ? 'The file’s lecture plans are on the teachers’ page.'
             : 'The file’s lecture plans are only in this tab, because storage is full or blocked.';
         case 'run-named':
-          return NAME_CHANGES[notice.change.type](
+          return RUN_CHANGES[notice.change.type](
             `“${notice.change.name}”`,
-            `“${notice.change.as}”`,
+            `“${notice.change.other}”`,
           );
         case 'restored':
           return `Your run was restored at ${formatTime(notice.now)} s.${notice.older === undefined ? '' : ` ${OLDER[notice.older]}`}`;

@@ -46,11 +46,9 @@ export const englishRunFiles = defineNamespace('run-files', {
     known: (plan: string): string => `The lecture plan “${plan}” was already here.`,
     updated: (plan: string): string => `The lecture plan “${plan}” now has the file’s later edits.`,
     earlier: (plan: string): string =>
-      `The lecture plan “${plan}” is unchanged, because the file has an earlier version.`,
+      `The lecture plan “${plan}” is unchanged, because the file has an old copy of it.`,
     forked: (plan: string, copy: string): string =>
-      `The lecture plan “${plan}” was edited in two places. The earlier edit is kept as “${copy}”.`,
-    followed: (plan: string, from: string, to: string): string =>
-      `The lecture plan “${plan}” now plays “${to}” in place of “${from}”.`,
+      `The lecture plan “${plan}” was edited on both computers. Both versions are on the teachers’ page, and “${copy}” was edited first.`,
     unsaved: (plan: string): string =>
       `The lecture plan “${plan}” is only in this tab, because the browser’s storage is full or blocked.`,
   },

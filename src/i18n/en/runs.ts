@@ -7,6 +7,9 @@ import { defineNamespace } from '#i18n/registry/namespaces.ts';
 const unnamedRuns = (count: number): string =>
   count === 1 ? '1 unnamed run' : `${count} unnamed runs`;
 
+const earlierVersions = (count: number): string =>
+  count === 1 ? '1 earlier version' : `${count} earlier versions`;
+
 export const englishRuns = defineNamespace('runs', {
   retention: 'This browser saves every run that you change, and keeps it until you delete it.',
   filter: 'Filter',
@@ -65,6 +68,19 @@ export const englishRuns = defineNamespace('runs', {
   deleteRun: 'Delete run',
   renamed: (name: string): string => (name === '' ? 'Removed the name.' : `Renamed to ${name}.`),
   deleted: (title: string): string => `Deleted ${title}.`,
+  versions: {
+    count: earlierVersions,
+    earlier: (current: string): string =>
+      `This is an earlier version of “${current}”. Plans do not play it, and backups leave it out. If you change it, it becomes a separate edit.`,
+    separate: (current: string): string =>
+      `This run was edited on both computers, or from an earlier version. Plans play “${current}”, which was edited last. To keep that one, delete this version or give it its own name.`,
+    use: { earlier: 'Return to this version', separate: 'Use this version instead' },
+    returned: 'This is now the current version. The one that it replaced is an earlier version.',
+    confirm: 'Delete this version? The run’s other versions stay. You cannot undo this.',
+    delete: 'Delete version',
+    deletedToo: (count: number): string =>
+      `Its ${count === 1 ? 'earlier version' : earlierVersions(count)} will be deleted too.`,
+  },
   unnamed: {
     delete: 'Delete unnamed runs',
     confirm: (count: number, hidden: number): string =>
@@ -77,6 +93,8 @@ export const englishRuns = defineNamespace('runs', {
       `“${title}” was not renamed, because it has been deleted, perhaps in another tab.`,
     taken: (name: string): string =>
       `Another run is already called “${name}”. Choose a different name, or rename that run first.`,
+    versionGone: 'That version has been deleted, perhaps in another tab.',
+    return: 'The version could not be changed. The browser’s storage may be full or blocked.',
     deleteUnnamed: 'Some runs could not be deleted. The browser’s storage may be blocked.',
     list: 'Your runs could not be listed. Check that the browser allows this site to store data.',
     rename: 'The name could not be saved. The browser’s storage may be full or blocked.',

@@ -26,6 +26,7 @@ export const messages: typeof englishLecture = {
     title: '安排自己的一堂课',
     about:
       '选择课程、示例和你自己的运行，并排好顺序。时间包括投票和讨论。此浏览器会保存你编辑过的每份教案。',
+    loading: '正在加载教案…',
     lesson: '要添加的课程',
     example: '要添加的示例',
     run: '要添加的运行',
@@ -51,6 +52,9 @@ export const messages: typeof englishLecture = {
     kept: {
       list: '你的教案',
       option: (title, scenes) => `${title} · ${scenes} 个场景`,
+      editedOnBoth: '在两台电脑上都被修改过',
+      separate: (date) =>
+        `此教案在两台电脑上都被修改过。这是 ${date} 的版本，列表中还有较晚的版本。请删除不需要的那一个。`,
       linked: '编辑或命名后才会保存',
       new: '新建教案',
       name: '教案名称（可选）',

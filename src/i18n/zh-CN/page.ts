@@ -2,7 +2,7 @@
  * Chinese message catalog. Technical terms include the English word on first use, as in “任期 term”.
  */
 
-import type { NameChange } from '#protocol/shared-run.ts';
+import type { RunChange } from '#protocol/shared-run.ts';
 import { chineseList } from '#i18n/zh-CN/cluster/list.ts';
 import { chineseFact } from '#i18n/zh-CN/cluster/facts.ts';
 import { chineseGlossary } from '#i18n/zh-CN/page/glossary.ts';
@@ -25,13 +25,19 @@ const OLDER = {
   'played-again': '此运行由本页的较早版本开始，当前版本重新执行了其中的命令。',
 };
 
-const NAME_CHANGES: Record<NameChange['type'], (name: string, as: string) => string> = {
-  later: (name, as) => `${name}已更新为较新的版本。较早的版本保留为${as}。`,
-  earlier: (name, as) => `${name}保持不变。较早或没有日期的版本保留为${as}。`,
-  taken: (name, as) => `有两个不同的运行都叫${name}，其中一个保留为${as}。`,
-  renamed: (name, as) => `${name}已按文件改名为${as}。`,
-  known: (name, as) => `文件中的${name}已存在，名为${as}。`,
-  separate: (name, as) => `你修改的是较早的版本，因此${as}现在是一个独立的运行。${name}保持不变。`,
+const RUN_CHANGES: Record<RunChange['type'], (name: string, other: string) => string> = {
+  later: (name, other) =>
+    `${other}已更新为较新的版本${name === other ? '' : `，并改名为${name}`}。你原来的版本保留在历史版本中。`,
+  earlier: (name) => `${name}保持不变。文件中的是旧副本，已保留在历史版本中。`,
+  taken: (name, other) => `有两个不同的运行都叫${name}，其中一个列为${other}。`,
+  renamed: (name, other) => `${other}已按文件改名为${name}。`,
+  known: (name, other) => `文件中的${other}已存在，名为${name}。`,
+  'file-plays': (name, other) =>
+    `${name}在两台电脑上都被修改过。教案使用文件中的版本，此浏览器中的版本列为${other}。`,
+  'stored-plays': (name, other) =>
+    `${name}在两台电脑上都被修改过。教案使用此浏览器中的版本，文件中的版本列为${other}。`,
+  separate: (name, other) =>
+    `你修改了${other}，因此“运行记录”中列有${name}的两个版本。教案使用最后修改的那个。`,
 };
 
 const RESULTS = {
@@ -481,9 +487,9 @@ export const messages: LocaleMessages = {
             ? '文件中的教案已在教师页面中。'
             : '存储空间已满或被禁用，文件中的教案仅存在于此标签页中。';
         case 'run-named':
-          return NAME_CHANGES[notice.change.type](
+          return RUN_CHANGES[notice.change.type](
             `“${notice.change.name}”`,
-            `“${notice.change.as}”`,
+            `“${notice.change.other}”`,
           );
         case 'restored':
           return `已回到原来的时刻，${formatTime(notice.now)} s。${notice.older === undefined ? '' : OLDER[notice.older]}`;

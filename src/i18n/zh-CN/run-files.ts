@@ -37,9 +37,9 @@ export const messages: typeof englishRunFiles = {
     added: (plan) => `已将教案“${plan}”添加到教师页面。`,
     known: (plan) => `教案“${plan}”已存在。`,
     updated: (plan) => `教案“${plan}”已更新为文件中较新的版本。`,
-    earlier: (plan) => `文件中的版本较旧，教案“${plan}”保持不变。`,
-    forked: (plan, copy) => `教案“${plan}”在两处都被修改过。较早的修改保留为“${copy}”。`,
-    followed: (plan, from, to) => `教案“${plan}”现在使用“${to}”，而不是“${from}”。`,
+    earlier: (plan) => `文件中的是旧副本，教案“${plan}”保持不变。`,
+    forked: (plan, copy) =>
+      `教案“${plan}”在两台电脑上都被修改过。两个版本都在教师页面中，其中“${copy}”修改得较早。`,
     unsaved: (plan) => `浏览器的存储空间已满或被禁用，教案“${plan}”仅存在于此标签页中。`,
   },
   reasons: {

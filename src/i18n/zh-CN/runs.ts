@@ -55,6 +55,18 @@ export const messages: typeof englishRuns = {
   deleteRun: '删除运行',
   renamed: (name) => (name === '' ? '已清除名称。' : `已重命名为“${name}”。`),
   deleted: (title) => `已删除“${title}”。`,
+  versions: {
+    count: (count) => `${count} 个历史版本`,
+    earlier: (current) =>
+      `这是“${current}”的历史版本。教案不会使用它，备份也不包含它。修改后，它会作为另一个版本单独列出。`,
+    separate: (current) =>
+      `此运行在两台电脑上都被修改过，或者它的历史版本被修改过。教案使用最后修改的“${current}”。如果要沿用那个版本，请删除此版本，或为它另取名称。`,
+    use: { earlier: '恢复到此版本', separate: '改用此版本' },
+    returned: '这已是当前版本。被它取代的版本保留在历史版本中。',
+    confirm: '要删除此版本吗？此运行的其他版本会保留。此操作无法撤销。',
+    delete: '删除版本',
+    deletedToo: (count) => `它的 ${count} 个历史版本也会一并删除。`,
+  },
   unnamed: {
     delete: '删除未命名的运行',
     confirm: (count, hidden) =>
@@ -65,6 +77,8 @@ export const messages: typeof englishRuns = {
   failed: {
     gone: (title) => `无法重命名“${title}”：它已被删除，可能是在另一个标签页中删除的。`,
     taken: (name) => `已有另一个运行叫“${name}”。请换一个名称，或先重命名那个运行。`,
+    versionGone: '那个版本已被删除，可能是在另一个标签页中删除的。',
+    return: '无法更换版本。浏览器的存储空间可能已满或被禁用。',
     deleteUnnamed: '部分运行无法删除。浏览器的存储可能被禁用。',
     list: '无法列出运行记录。请检查浏览器是否允许此网站存储数据。',
     rename: '无法保存名称。浏览器的存储空间可能已满或被禁用。',

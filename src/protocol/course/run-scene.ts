@@ -1,7 +1,4 @@
-/**
- * A lecture presents a named run as if it were a lesson. It refers to the run by its name, because
- * a run has a different ID on each computer.
- */
+/** A lecture presents a named run as if it were a lesson. Its link refers to the run by name. */
 
 const PREFIX = 'run:';
 

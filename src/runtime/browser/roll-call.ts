@@ -12,8 +12,12 @@ export interface RunLocks {
   take(id: string): Promise<(() => void) | undefined>;
   /** Returns the IDs of the runs that a tab has. */
   taken(): Promise<ReadonlySet<string>>;
+  /** Runs a task once no tab is running another. */
+  readonly exclusively: <T>(task: () => Promise<T>) => Promise<T>;
 }
 
+/** Stands for the lock of {@link RunLocks.exclusively} among the IDs of runs. */
+const EXCLUSIVE = 'exclusive';
 /** Each reload waits this long. */
 const REPLY_WAIT_MILLIS = 150;
 /** Identifies the replies of this worker's own page, which may be out of date. */
@@ -47,7 +51,7 @@ export function rollCall(name: string, ended: AbortSignal): RunLocks {
     reportToPage();
   });
   void call();
-  return {
+  const locks: RunLocks = {
     take: async (id) => {
       await calling;
       if (theirs.has(id)) await call();
@@ -63,5 +67,19 @@ export function rollCall(name: string, ended: AbortSignal): RunLocks {
       await (theirs.size > 0 ? call() : calling);
       return new Set([...ours, ...theirs]);
     },
+    exclusively: async (task) => {
+      for (;;) {
+        const release = await locks.take(EXCLUSIVE);
+        try {
+          // Tabs that took it at the same moment all step back.
+          if (release !== undefined && !(await call().then(() => theirs.has(EXCLUSIVE))))
+            return await task();
+        } finally {
+          release?.();
+        }
+        await new Promise((resolve) => setTimeout(resolve, Math.random() * 2 * REPLY_WAIT_MILLIS));
+      }
+    },
   };
+  return locks;
 }

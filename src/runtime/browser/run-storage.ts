@@ -41,5 +41,6 @@ export function runStorage(scope: string, ended: AbortSignal): RunStorage {
     },
     peekRun: (id) => openUntil(ended, folderOf(scope, id)),
     openRuns: () => locks.taken(),
+    exclusively: locks.exclusively,
   };
 }

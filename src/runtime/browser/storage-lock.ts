@@ -6,7 +6,7 @@
 
 import { heldLocks, isOwnerPageOpen } from '#runtime/browser/owner-page.ts';
 import type { RunLocks } from '#runtime/browser/roll-call.ts';
-import { folderOf, runIdOf } from '#runtime/browser/storage-name.ts';
+import { folderOf, listFolderOf, runIdOf } from '#runtime/browser/storage-name.ts';
 
 /** How long to wait for an owner whose page is open, but which is too busy or frozen to reply. */
 const REPLY_WAIT_MILLIS = 2500;
@@ -78,6 +78,7 @@ export function webLocks(scope: string): RunLocks {
       const release = await takeLock(folderOf(scope, id));
       return release && (() => void (released = release()));
     },
+    exclusively: (task) => navigator.locks.request(listFolderOf(scope).join('/'), task),
     taken: async () => {
       await released;
       return new Set((await heldLocks()).flatMap((name) => runIdOf(scope, name) ?? []));

@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
 import { utf8 } from '#base/bytes.ts';
-import { unpack } from '#runtime/testing/packed-files.ts';
+import { unpackStorage } from '#runtime/testing/packed-files.ts';
 import { Page } from '#runtime/testing/test-page.ts';
-import { FakeRecords, FakeStorage } from '#runtime/testing/test-tab.ts';
+import { FakeStorage } from '#runtime/testing/test-tab.ts';
 import { lessonNameOfRun } from '#protocol/course/run-scene.ts';
 import { FIRST_RUN } from '#protocol/saved-runs.ts';
 
@@ -132,12 +132,7 @@ describe('the runs of a release that kept no summary with a run', () => {
   const IDS = { put: '1004', bookmark: '2004', named: '5004' };
 
   function released(): FakeStorage {
-    const storage = Object.assign(new FakeStorage(), { counter: 10_000 });
-    for (const [path, bytes] of unpack(readFileSync(RELEASED))) {
-      const [id = '', name = ''] = path.split('/');
-      if (id !== 'list' && !storage.runs.has(id)) storage.runs.set(id, new FakeRecords());
-      (storage.runs.get(id) ?? storage.list).records.set(name, bytes);
-    }
+    const storage = Object.assign(unpackStorage(readFileSync(RELEASED)), { counter: 10_000 });
     expect(countRealRuns(storage)).toBe(1);
     return storage;
   }

@@ -137,7 +137,7 @@ export function runControls(session: Session): RunControls {
       const runs = readRunFile(file);
       return runs && addRuns(session, name, runs, onProgress);
     },
-    exportNamedRuns: (onProgress, plans) => exportNamedRuns(session, onProgress, plans),
+    exportNamedRuns: (onProgress) => exportNamedRuns(session, onProgress),
     openCopy: (text) => openCopy(session, text),
     openRun: async (text) => {
       const read = parseSharedRun(text);

@@ -232,7 +232,7 @@ describe('opening a file again', () => {
     await expectDemo(page);
   });
 
-  it('adds a second run if the first has changed, and leaves that as it is', async () => {
+  it('adds an earlier version if the run has changed, and leaves that as it is', async () => {
     const { file } = await share(await demo());
     const page = await fresh();
     await open(page, file);
@@ -242,7 +242,7 @@ describe('opening a file again', () => {
     expect(await keysOf(page)).toEqual(['both', 'right']);
     await page.controller.openSavedRun(changed);
     expect(await keysOf(page)).toEqual(['both', 'mine', 'right']);
-    expect(await fromFiles(page)).toHaveLength(2);
+    expect(await fromFiles(page)).toMatchObject([{ id: changed, earlier: [{}] }]);
   });
 
   it('adds a second run if the file has a note that the first lacks', async () => {

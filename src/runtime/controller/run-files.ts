@@ -1,32 +1,31 @@
 /** Moves runs between files and storage. A file never overwrites a run, or adds a second copy. */
 
-import { withUniqueNames } from '#runtime/controller/run-names.ts';
 import type { Session } from '#runtime/controller/session.ts';
+import { plansOf } from '#runtime/plans/controls.ts';
+import { withRunIds, type Scene, type StoredPlan } from '#runtime/plans/stored-plan.ts';
+import { arrangeRuns, type ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import type { ListedRun } from '#runtime/run/retention.ts';
 import { hasRealData } from '#runtime/run/run-details.ts';
-import { versionOf } from '#runtime/run/run-version.ts';
+import { givenNameOf } from '#runtime/run/run-version.ts';
 import type { StoredRun } from '#runtime/run/stored-run.ts';
-import {
-  compareRuns,
-  storedId,
-  twinBranch,
-  type ComparedRun,
-} from '#runtime/share/compare-runs.ts';
+import { twinBranch } from '#runtime/share/compare-runs.ts';
 import { readableFile, runsToFile } from '#runtime/share/export-run.ts';
 import type { RunExport } from '#runtime/share/exported-run.ts';
 import { FileRoom } from '#runtime/share/file-size.ts';
 import type { SeveralRuns } from '#runtime/share/parse-run.ts';
-import { inPlacingOrder, type Placement } from '#runtime/share/place-run.ts';
-import { planImportOf, renameOf, type PlacedRun } from '#runtime/share/planned-runs.ts';
-import { givenRun, RunPlacer, type GivenRun } from '#runtime/share/run-placer.ts';
+import {
+  givenRun,
+  inPlacingOrder,
+  type GivenRun,
+  type RunPlacement,
+} from '#runtime/share/place-run.ts';
+import { RunPlacer } from '#runtime/share/run-placer.ts';
 import { exportStored, importToStored } from '#runtime/share/stored-export.ts';
 import { sensitiveIn, withoutUndone } from '#runtime/share/whole-run.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
-import type { Plan } from '#protocol/course/plan.ts';
 import {
   LAYOUT_OPTIONS,
   type AddedRuns,
-  type NameChange,
   type NamedRunsFile,
   type OnRunProgress,
   type RunNotAdded,
@@ -43,18 +42,18 @@ async function runPlacer(
   const outdated = saver === undefined || (await saver.confirm()) ? [] : [saver.summary.id];
   // A tab that closed during a restore may have left a name without a run.
   await library?.prune();
-  const listed = await library
-    ?.list()
-    .then((runs) => withUniqueNames(session, runs))
-    .catch(() => undefined);
+  const listed = await library?.list().catch(() => undefined);
   return library && listed && new RunPlacer(library, listed.filter(isCandidate), outdated);
 }
 
 /** Shows a file's branch and moment in its twin. Returns false if another tab has that run. */
-async function showTwin(session: Session, twin: ComparedRun, given: RunExport) {
+async function showTwin(
+  session: Session,
+  listed: ListedRun,
+  contents: RunExport,
+  given: RunExport,
+) {
   const { keeper, runs, travel } = session;
-  const { listed, contents } = twin;
-  if (listed === undefined || typeof contents !== 'object') return false;
   const isOurs = listed.id === keeper.saver?.summary.id || listed.id === keeper.library?.reservedId;
   const open = await keeper.library?.openRuns().catch(() => undefined);
   if (!isOurs && open?.has(listed.id) !== false) return false;
@@ -74,53 +73,58 @@ async function showTwin(session: Session, twin: ComparedRun, given: RunExport) {
   return true;
 }
 
-/** Opens a file's run, or the stored run that is the same. */
-export async function openRunFile(session: Session, title: string, given: RunExport) {
-  const { keeper, runs, updates } = session;
-  const run = givenRun(given, session.environment.newRunId);
-  let placer: RunPlacer | undefined;
-  let placement: Placement<ComparedRun> = {};
-  let isShown = false;
-  const commit = async (id: string): Promise<void> => {
-    const isDone = await placer?.commit(id, placement).then(
-      () => true,
-      () => false,
-    );
-    await session.keeper.refreshName();
-    const { change } = placement;
-    const rename = renameOf(placement);
-    if (isDone && change !== undefined)
-      updates.tell({ type: 'run-named', change, ...(rename && { rename }) });
-  };
-  session.travel.startSeek();
-  await session.turn(async () => {
-    placer = await runPlacer(session);
-    placement = (await placer?.place(run)) ?? {};
-    const { twin } = placement;
-    if (twin?.listed === undefined) return;
-    isShown = await showTwin(session, twin, given);
-    await commit(twin.listed.id);
-  });
-  if (isShown) return;
-  const origin = { type: 'file', title } as const;
-  const dated = { ...given, version: run.version };
-  if (placement.twin !== undefined)
-    return runs.replace(() => keeper.openShared({ ...dated, name: '' }, origin));
-  const name = placement.naming?.name ?? run.name;
-  let saver: typeof keeper.saver;
-  // Queue both tasks back to back, so that nothing sees two runs with the same name.
-  await Promise.all([
-    runs.replace(async () => {
-      const opened = await keeper.openFile({ ...dated, name }, origin);
-      saver = keeper.saver;
-      return opened;
-    }),
-    session.turn(async () => {
-      if (saver !== undefined && name !== '' && (await saver.confirm()))
-        await commit(saver.summary.id);
-    }),
-  ]);
+/** Keeps two tabs from adding the same run. Must not be called from the queue, which it awaits. */
+function exclusively<T>({ keeper }: Session, task: () => Promise<T>): Promise<T> {
+  let result: Promise<T> | undefined;
+  const locked = keeper.library?.exclusively(() => (result = task())) ?? Promise.reject();
+  // A browser that denies the lock stores nothing either.
+  return locked.catch(() => result ?? task());
 }
+
+/** Opens a file's run, or the stored run that is the same. */
+export const openRunFile = (session: Session, title: string, given: RunExport): Promise<void> =>
+  exclusively(session, async () => {
+    const { keeper, runs, updates } = session;
+    const run = givenRun(given);
+    let placer: RunPlacer | undefined;
+    let placement: RunPlacement = {};
+    let isShown = false;
+    const commit = async (id: string): Promise<void> => {
+      const changes = await placer?.commit(run, id, placement).then(
+        () => placer?.finish(),
+        () => undefined,
+      );
+      await keeper.refreshName();
+      for (const change of changes ?? []) updates.tell({ type: 'run-named', change });
+    };
+    session.travel.startSeek();
+    await session.turn(async () => {
+      placer = await runPlacer(session);
+      placement = (await placer?.place(run)) ?? {};
+      const { twin } = placement;
+      const contents = twin && (await placer?.contentsOf(twin));
+      if (twin === undefined || contents === undefined) return;
+      isShown = await showTwin(session, twin, contents, given);
+      await commit(twin.id);
+    });
+    if (isShown) return;
+    const origin = { type: 'file', title } as const;
+    if (placement.twin !== undefined)
+      return runs.replace(() => keeper.openShared({ ...given, name: '' }, origin));
+    const { name, ...version } = placement.naming ?? { ...run.version, name: run.name };
+    let saver: typeof keeper.saver;
+    await Promise.all([
+      runs.replace(async () => {
+        const opened = await keeper.openFile({ ...given, name, version }, origin);
+        saver = keeper.saver;
+        return opened;
+      }),
+      session.turn(async () => {
+        if (saver !== undefined && name !== '' && (await saver.confirm()))
+          await commit(saver.summary.id);
+      }),
+    ]);
+  });
 
 /**
  * Starts a scenario's run, in place of an unchanged run from an earlier opening. Must be called
@@ -134,10 +138,35 @@ export async function startScenario(session: Session, title: string, spec: RunSp
     ({ name, isChanged, isShared, origin }) =>
       origin.type === 'file' && name === '' && !isChanged && !isShared,
   );
-  const run = givenRun({ spec, head: undefined, view: {} }, session.environment.newRunId);
-  const id = (await placer?.place(run))?.twin?.listed?.id;
+  const run = givenRun({ spec, head: undefined, view: {} });
+  const id = (await placer?.place(run))?.twin?.id;
   if (id !== undefined && (await keeper.library?.remove(id).catch(() => false))) runs.forget(id);
   return opened;
+}
+
+/** Stores a file's plans, and then settles the names of its runs. */
+async function finishRestore(
+  session: Session,
+  placer: RunPlacer | undefined,
+  file: readonly GivenRun[],
+  given: readonly StoredPlan[],
+): Promise<Pick<AddedRuns, 'plans' | 'changes'>> {
+  const book = given.length > 0 ? await plansOf(session) : undefined;
+  const idOf = (run: GivenRun): string => placer?.identityOf(run) ?? run.version.id;
+  const runs = file.map((run) => ({ run: run.name, id: run.version.id }));
+  const ids = new Map(file.map((run) => [run.version.id, idOf(run)]));
+  const local = (scene: Scene): Scene =>
+    typeof scene === 'string' ? scene : { ...scene, id: ids.get(scene.id) ?? scene.id };
+  const before = await book?.usedRuns();
+  const plans = await book?.restore(() =>
+    given.map((plan) => ({ ...plan, scenes: withRunIds(plan.scenes, runs).map(local) })),
+  );
+  const after = await book?.usedRuns();
+  const changes = await placer?.finish(
+    ({ version: { id } }, by) =>
+      before?.has(id) === true && after?.has(id) === false && after.has(by.version.id),
+  );
+  return { ...(plans?.length && { plans }), ...(changes?.length && { changes }) };
 }
 
 /** Stores a file's runs. Opens only a later version of the open run, which edits should go to. */
@@ -152,73 +181,66 @@ export function addRuns(
   const failed: RunNotAdded[] = [];
   const file: GivenRun[] = [];
   for (const read of runs) {
-    if (read.type === 'ok') file.push(givenRun(read.run, session.environment.newRunId));
+    if (read.type === 'ok') file.push(givenRun(read.run));
     else {
       const reason = { type: 'run', where: read.where, message: read.message } as const;
       failed.push({ name: labelOf(read.name), reason });
     }
   }
-  return session.ask(async () => {
-    const { library } = session.keeper;
+  const store = async (): Promise<AddedRuns> => {
+    const { library, saver } = session.keeper;
     const placer = await runPlacer(session);
-    const changes: NameChange[] = [];
-    const shownId = session.keeper.saver?.summary.id ?? '';
-    let successor: string | undefined;
-    const placed: PlacedRun[] = [];
     const add = async (run: GivenRun): Promise<'added' | 'known' | 'real-data' | 'not-stored'> => {
-      const placement = await placer?.place(run, file);
+      const placement = await placer?.place(run);
       const stored = importToStored(run.contents);
-      const twin = placement?.twin?.listed?.id;
+      const twin = placement?.twin?.id;
       if (twin === undefined && run.name === '' && hasRealData(stored)) return 'real-data';
       if (library === undefined || placement === undefined) return 'not-stored';
-      const name = placement.naming?.name ?? '';
-      const id = twin ?? (await library.add(stored, { type: 'file', title }, name, run.version));
-      await placer?.commit(id, placement, twin === undefined ? run.contents : undefined);
-      if (placement.change !== undefined) changes.push(placement.change);
-      if (placement.displaced?.run.listed?.id === shownId) successor = id;
-      placed.push({ run, placement });
+      const { naming } = placement;
+      const id =
+        twin ?? (await library.add(stored, { type: 'file', title }, naming ?? run.version, naming));
+      await placer?.commit(run, id, placement);
       return twin === undefined ? 'added' : 'known';
     };
     const counts = { added: 0, known: 0 };
-    for (const [done, run] of inPlacingOrder(file, compareRuns).entries()) {
+    for (const [done, run] of inPlacingOrder(file).entries()) {
       onProgress?.({ done, total: file.length });
       const result = await add(run).catch(() => 'not-stored' as const);
       if (result === 'added' || result === 'known') counts[result]++;
       else failed.push({ name: labelOf(run.name), reason: result });
     }
+    const effects = await finishRestore(session, placer, file, plans ?? []);
     await session.keeper.refreshName();
+    const successor = placer?.successorOf(saver?.summary.id);
     if (successor !== undefined) await session.runs.switchTo(successor);
     await session.loop.push();
-    const planImport = planImportOf(placer?.runs ?? [], placed, plans);
-    return {
-      ...counts,
-      failed,
-      ...(changes.length > 0 && { changes }),
-      ...(planImport && { planImport }),
-    };
-  });
+    return { ...counts, failed, ...effects };
+  };
+  return exclusively(session, () => session.ask(store));
 }
 
-interface NamedRun extends ListedRun {
+interface OpenRun extends ListedRun {
   /** Set if the tab has a state that may be newer than the stored one. */
   readonly open?: StoredRun | undefined;
 }
+
+type NamedRun = OpenRun & ArrangedRun;
 
 /** Returns the named runs, with those that the tab has in memory, since storage may refuse them. */
 function listNamed(session: Session): Promise<readonly NamedRun[]> {
   return session.ask(async () => {
     const { keeper, run, runs, settings } = session;
     await session.save();
-    const listed = await withUniqueNames(session, (await keeper.library?.list()) ?? []);
+    const listed = (await keeper.library?.list()) ?? [];
     const { saver } = keeper;
-    const inMemory: NamedRun[] = runs.unstored.map(({ summary, name = '', naming, held }) => ({
+    const inMemory: OpenRun[] = runs.unstored.map(({ summary, name = '', naming, held }) => ({
       ...summary,
       name,
       naming,
       open: held,
     }));
     if (saver !== undefined) {
-      saver.follow(listed.find((each) => each.id === saver.summary.id));
+      saver.follow(listed);
       const { summary, name = '', naming } = saver.identity;
       if (run !== undefined && !session.hasFailed && name !== '') {
         const open = { ...(await keeper.capture(run)), settings };
@@ -230,7 +252,7 @@ function listNamed(session: Session): Promise<readonly NamedRun[]> {
       const { name, naming } = each;
       return { ...(inMemory.find(({ id }) => id === each.id) ?? each), name, naming };
     });
-    return [...unlisted, ...stored].filter(({ name }) => name !== '');
+    return arrangeRuns([...unlisted, ...stored]).filter(({ name }) => name !== '');
   });
 }
 
@@ -244,7 +266,9 @@ export async function readNamedRun(
   session: Session,
   name: string,
 ): Promise<StoredRun | 'missing' | 'unreadable'> {
-  const listed = (await listNamed(session).catch(() => [])).find((each) => each.name === name);
+  const listed = (await listNamed(session).catch(() => [])).find(
+    (each) => each.listedName === name,
+  );
   if (listed === undefined) return 'missing';
   return listed.open ?? (await peek(session, listed.id)) ?? 'unreadable';
 }
@@ -253,17 +277,19 @@ export async function readNamedRun(
 export async function exportNamedRuns(
   session: Session,
   onProgress?: OnRunProgress,
-  plans: readonly Plan[] = [],
 ): Promise<NamedRunsFile> {
+  const plans = await (await plansOf(session)).export();
   const files: string[] = [];
   const sensitive: NamedRunsFile['sensitive'][number][] = [];
   const skipped: NamedRunsFile['skipped'][number][] = [];
   const room = new FileRoom(runsToFile([], plans));
   // The oldest comes first, so that restoring undated runs keeps their order.
-  const named = (await listNamed(session)).toReversed();
+  const named = (await listNamed(session))
+    .filter(({ standing }) => standing?.type !== 'earlier')
+    .toReversed();
   for (const [done, { open, ...listed }] of named.entries()) {
     onProgress?.({ done, total: named.length });
-    const { id, name, lineage } = listed;
+    const { id, listedName: name } = listed;
     const stored = open ?? (await peek(session, id));
     if (stored?.origin !== undefined) {
       skipped.push({ name, reason: 'from-disks' });
@@ -271,7 +297,8 @@ export async function exportNamedRuns(
     }
     const exported = stored && exportStored(session.environment, stored, name);
     const run = await exported?.then(withoutUndone, () => undefined);
-    const version = stored && versionOf(listed, lineage ?? storedId(stored));
+    const givenName = givenNameOf(listed);
+    const version = { ...listed.version, givenName: givenName === name ? undefined : givenName };
     const file = run && readableFile({ ...run, version });
     if (run === undefined) skipped.push({ name, reason: 'unreadable' });
     else if (file === undefined || !room.take(`${file},\n`))

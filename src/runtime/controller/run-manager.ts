@@ -11,6 +11,7 @@ import { toSharedRun, toStoredRun } from '#runtime/controller/capture-run.ts';
 import { moveTo, openNewRun, reopenRun, type OpenSetup } from '#runtime/controller/open-run.ts';
 import { RunSaver, storageNotice, type RunIdentity } from '#runtime/controller/run-saver.ts';
 import { sharedToStoredRun } from '#runtime/share/shared-state.ts';
+import type { ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import { newSummary, RunLibrary } from '#runtime/run/library.ts';
 import { readOwnSummary } from '#runtime/run/own-summary.ts';
 import { abandonRun, type LoadedRun } from '#runtime/run/owned-run.ts';
@@ -18,7 +19,6 @@ import {
   hasWork,
   isLasting,
   lastOwnRun,
-  latestVersion,
   type ListedRun,
   type RunSummary,
 } from '#runtime/run/retention.ts';
@@ -73,11 +73,6 @@ async function readLink(fragment: string): Promise<SharedRunResult | undefined> 
   return fragment.startsWith('{') ? parseSharedRun(fragment) : decodeLink(fragment);
 }
 
-/** Returns the identity of an earlier release's named run, which another browser may also have. */
-async function derivedLineage(run: StoredRun): Promise<string> {
-  return (await import('#runtime/share/compare-runs.ts')).storedId(run);
-}
-
 /** Mutable; owned by the session and called from its queue. */
 export class RunManager {
   readonly #environment: WorkerEnvironment;
@@ -120,7 +115,7 @@ export class RunManager {
   /** Undefined if this page stores nothing. */
   get address(): RunAddress | undefined {
     if (this.#library === undefined || this.#saver === undefined) return undefined;
-    const { summary, name, source } = this.#saver;
+    const { summary, listedName: name, source } = this.#saver;
     const { id, isShared, isChanged } = summary;
     return { id, isShared, isChanged, source, name, hasWork: hasWork({ ...summary, name }) };
   }
@@ -202,7 +197,7 @@ export class RunManager {
   }
 
   /** Returns the stored runs, or only the one with an ID, or undefined if there is no storage. */
-  async #list(id?: string): Promise<readonly ListedRun[] | undefined> {
+  async #list(id?: string): Promise<readonly (ListedRun & Partial<ArrangedRun>)[] | undefined> {
     const library = this.#library;
     if (library === undefined) return undefined;
     try {
@@ -216,11 +211,13 @@ export class RunManager {
   }
 
   /** Opens the user's last own run, or starts a new one. */
-  async #openOwn(runs: readonly ListedRun[] | undefined): Promise<OpenedRun> {
+  async #openOwn(
+    runs: readonly (ListedRun & Partial<ArrangedRun>)[] | undefined,
+  ): Promise<OpenedRun> {
     if (runs === undefined) return this.startUnsaved(this.newSpec({}), { type: 'new' });
     const last = lastOwnRun(runs);
     if (last === undefined && runs.length > 0) return this.start(this.newSpec({}), { type: 'new' });
-    return this.#openOrStart(last && latestVersion(last, runs));
+    return this.#openOrStart(last?.standing?.current ?? last);
   }
 
   async #openOrStart(listed: ListedRun | undefined): Promise<OpenedRun> {
@@ -309,9 +306,8 @@ export class RunManager {
     const writer = loaded.refusal === undefined ? loaded.owner - 1 : loaded.owner;
     const summary = await readOwnSummary(records, row, writer).catch(() => row);
     const { name, naming } = listed ?? {};
-    const lineage =
-      summary.lineage ?? (name ? await derivedLineage(stored.run) : this.#environment.newRunId());
-    saver = this.#adopt({ summary: { ...summary, lineage }, name, naming }, loaded);
+    saver = this.#adopt({ summary, name, naming }, loaded);
+    if (name) await this.refreshName();
     this.#restoreHistory(reopened.stored);
     if (reopened.stored.isRepaired) this.#notify({ type: 'run-rebuilt' });
     const older = takeOver && (takeOver.from === undefined ? 'played-again' : 'goes-on');
@@ -341,6 +337,8 @@ export class RunManager {
     const saver = this.#adopt({
       summary: { ...summary, id: address?.id ?? summary.id },
       name: given.name,
+      naming:
+        given.name && given.version?.edits ? { ...given.version, name: given.name } : undefined,
     });
     if (saver.name !== '') saver.keep();
     const view = address?.view ?? given.view;
@@ -477,7 +475,7 @@ export class RunManager {
     const saver = this.#saver;
     // Saving a file must not wait for storage that does not respond.
     if (saver?.identity.owner === undefined || saver.refusal === 'no-storage') return;
-    saver.follow(await this.#library?.find(saver.summary.id).catch(() => undefined));
+    saver.follow((await this.#library?.list().catch(() => undefined)) ?? []);
   }
 
   /** Saves the branches of a persisted run. */
@@ -495,6 +493,7 @@ export class RunManager {
     const saver = this.#saver;
     await saver?.save(run, settings, () => this.capture(run));
     if (saver?.isStored === true) this.#isKnownBlocked = false;
+    if (saver?.isListingStale === true) await this.refreshName();
     if (this.#library === undefined || saver?.summary.isShared !== true) return;
     if (saver.isStored || saver.source !== undefined) return;
     const shared = await toSharedRun(run, this.#travel, saver, settings);

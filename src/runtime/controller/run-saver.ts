@@ -12,14 +12,16 @@ import {
   type StorageState,
 } from '#runtime/controller/storage-state.ts';
 import { membershipOf } from '#runtime/frame/membership.ts';
+import type { ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import type { RunLibrary } from '#runtime/run/library.ts';
 import type { LiveRun } from '#runtime/run/live-run.ts';
 import { encodeSummary } from '#runtime/run/own-summary.ts';
 import type { LoadedRun } from '#runtime/run/owned-run.ts';
 import { isTaken, latestOwner } from '#runtime/run/ownership.ts';
-import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
+import type { RunSummary } from '#runtime/run/retention.ts';
 import { detailsOf, hasRealData } from '#runtime/run/run-details.ts';
-import { nextEditAt, versionOf, type Naming, type RunVersion } from '#runtime/run/run-version.ts';
+import { versionOf, type Naming, type StatedVersion } from '#runtime/run/run-version.ts';
+import { edited } from '#runtime/run/version.ts';
 import type { RunSettings, StoredRun } from '#runtime/run/stored-run.ts';
 import type { TimeTravel } from '#runtime/time-travel/time-travel.ts';
 import type { WorkerEnvironment } from '#runtime/workers/environment.ts';
@@ -72,6 +74,12 @@ export class RunSaver {
     readonly first?: TimedCommand | undefined;
   } = {};
   #naming: Naming | undefined;
+  /** How the list last showed the run. */
+  #arranged: ArrangedRun | undefined;
+  /** The editor (version.ts) of this tab's changes. */
+  #editor: string | undefined;
+  /** Whether an edit may have changed how the run is listed. */
+  isListingStale = false;
   name: string;
   source: string | undefined;
 
@@ -110,9 +118,14 @@ export class RunSaver {
     return { summary: this.#summary, name, naming: this.#naming, owner: this.#owner, source };
   }
 
-  get version(): RunVersion {
-    const run = { ...this.#summary, name: this.name, naming: this.#naming };
-    return versionOf(run, run.lineage ?? run.id);
+  /** The version in its file. Without a name, a run has only a date. */
+  get version(): StatedVersion {
+    const version = versionOf({ ...this.#summary, name: this.name, naming: this.#naming });
+    return this.name === '' ? { id: this.#summary.id, editedAt: version.editedAt } : version;
+  }
+
+  get listedName(): string {
+    return this.#arranged?.name === this.name ? this.#arranged.listedName : this.name;
   }
 
   /** Whether storage has the run as of its last save. */
@@ -149,13 +162,17 @@ export class RunSaver {
 
   /** Records that the user has changed the run. */
   change(): void {
-    const { isSuperseded, givenName = '' } = this.version;
-    if (isSuperseded === true) {
-      const change = { type: 'separate', name: givenName, as: this.name } as const;
-      this.#setup.notify({ type: 'run-named', change });
+    const { standing, listedName: other = '' } = this.#arranged ?? {};
+    if (standing !== undefined && !this.isListingStale) {
+      const change = { type: 'separate', name: standing.current.listedName, other } as const;
+      if (this.#editor === undefined || standing.type === 'earlier')
+        this.#setup.notify({ type: 'run-named', change });
+      this.isListingStale = true;
     }
-    const changedAt = nextEditAt(this.#summary, this.#naming, this.#setup.date());
-    this.#summary = { ...this.#summary, isChanged: true, changedAt };
+    const version = versionOf({ ...this.#summary, name: this.name, naming: this.#naming });
+    this.#editor ??= this.#setup.newRunId();
+    const { edits, editedAt: changedAt } = edited(version, this.#editor, this.#setup.date());
+    this.#summary = { ...this.#summary, isChanged: true, changedAt, edits };
     this.source = undefined;
     if (!(this.#summary.isShared && this.#summary.hasRealData)) this.#apply({ type: 'want' });
   }
@@ -164,16 +181,19 @@ export class RunSaver {
    * Follows the list, where another tab may have renamed the run. A duplicate of this tab may also
    * have stored its own version of a link under the same ID.
    */
-  follow(listed: ListedRun | undefined): void {
+  follow(runs: readonly ArrangedRun[]): void {
+    const listed = runs.find(({ id }) => id === this.#summary.id);
+    this.isListingStale = false;
     if (listed === undefined) return;
     if (this.#owner === undefined) this.#becomeCopy();
-    else [this.name, this.#naming] = [listed.name, listed.naming];
+    else [this.name, this.#naming, this.#arranged] = [listed.name, listed.naming, listed];
   }
 
   /** Leaves the ID, and the name that goes with it, to the version of another tab. */
   #becomeCopy(): void {
     this.#summary = { ...this.#summary, id: this.#setup.newRunId() };
-    if (this.#owner !== undefined) this.name = '';
+    if (this.#owner !== undefined)
+      [this.name, this.#naming, this.#arranged] = ['', undefined, undefined];
     this.#owner = undefined;
   }
 
@@ -267,8 +287,9 @@ export class RunSaver {
       if (!this.#apply({ type: 'own', owned })) return owned.records.close();
       // The list has the current name of a run that was stored before.
       const listed = await library.find(this.#summary.id);
-      if (listed === undefined) await library.announce(this.#summary, this.name);
-      else this.name = listed.name;
+      if (listed === undefined)
+        await library.announce(this.#summary, { ...this.#naming, name: this.name });
+      else [this.name, this.#naming] = [listed.name, listed.naming];
     } catch (error) {
       return this.refuse(error);
     }

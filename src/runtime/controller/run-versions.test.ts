@@ -1,282 +1,383 @@
-/** Tests for moving versions of a run between browsers. */
+/** Moves runs and plans between an office and a lecture hall. */
 
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { assertDefined } from '#base/assert.ts';
 import { utf8 } from '#base/bytes.ts';
-import { asSerializable, decodeAs, encodePlain } from '#base/serializable.ts';
-import type { RunSummary } from '#runtime/run/retention.ts';
 import { parseSharedRun } from '#runtime/share/parse-run.ts';
-import { Page } from '#runtime/testing/test-page.ts';
-import { FakeStorage } from '#runtime/testing/test-tab.ts';
-import { lessonNameOfRun } from '#protocol/course/run-scene.ts';
+import { Computer, DAY } from '#runtime/testing/computer.ts';
 import type { RunProgress } from '#protocol/shared-run.ts';
 
-const DAY = 86_400_000;
-const DATED = expect.stringMatching(/^Demo \(\d{4}-\d\d-\d\d \d\d:\d\d\)/);
-const released = (name: string) => readFileSync(`e2e/released/version-named-1/${name}`, 'utf8');
+const DATED = expect.stringMatching(/^Demo \(\d{4}-\d\d-\d\d \d\d:\d\d\)$/);
+const FULL = new DOMException('', 'QuotaExceededError');
 
-/** @param day the date on the machine's clock */
-function machine(day: number): Promise<Page> {
-  const storage = new FakeStorage();
-  storage.counter = day * DAY;
-  return new Page(storage).boot();
+/** Both have a run and a plan that plays it. */
+async function twoComputers(hallDays = 1): Promise<[office: Computer, hall: Computer]> {
+  const [office, hall] = [await Computer.start('o'), await Computer.start('h', hallDays)];
+  await office.record('Demo', 'Monday');
+  await office.makePlan('Demo');
+  await hall.open(await office.backup());
+  return [office, hall];
 }
 
-const named = async (page: Page) => (await page.controller.listRuns()).filter(({ name }) => name);
-const names = async (page: Page) => (await named(page)).map(({ name }) => name).toSorted();
-const find = async (page: Page, wanted = 'Demo') =>
-  assertDefined(
-    (await named(page)).find(({ name }) => name === wanted),
-    wanted,
-  );
-const rename = (page: Page, name: string) =>
-  page.controller.renameRun(page.address?.id ?? '', name);
-const open = (page: Page, file: string) => page.controller.openFile('a.json', utf8(file), 'main');
-const backup = async (page: Page) => (await page.controller.exportNamedRuns()).file;
-const show = async (page: Page) => page.controller.openSavedRun((await find(page)).id);
-const runFile = async (page: Page) => (await page.controller.share({ time: 'stands' }, true)).file;
-
-/** Adds a step to the lecture. */
-async function edit(page: Page, step: string): Promise<void> {
-  await show(page);
-  await page.controller.bookmark(1000 * (1 + (page.bookmarks?.length ?? 0)), step);
-}
-
-async function steps(page: Page): Promise<string> {
-  const sheet = await page.controller.lessonSheet(lessonNameOfRun('Demo'), '');
-  return (
-    JSON.stringify(sheet)
-      .match(/Monday|Tuesday|Friday|Mine/g)
-      ?.join(' ') ?? ''
-  );
-}
-
-async function office(day = 1, step = 'Monday'): Promise<Page> {
-  const page = await machine(day);
-  await page.run('play run 100ms');
-  await page.controller.pause();
-  await rename(page, 'Demo');
-  await edit(page, step);
-  return page;
-}
-
-/** Rewrites the list as the last release wrote it. */
-async function asReleased(page: Page, name?: string): Promise<Page> {
-  const { records } = page.storage.list;
-  for (const [key, bytes] of records) {
-    if (key.startsWith('naming-')) records.delete(key);
-    if (key.startsWith('name-') && name !== undefined) records.set(key, utf8(name));
-    if (!key.startsWith('run-')) continue;
-    const { lineage: _, isUndated: __, ...summary } = decodeAs<RunSummary>(bytes);
-    records.set(key, encodePlain(asSerializable(summary)));
-  }
-  return page.reload();
-}
+const earlierOf = async (computer: Computer, name?: string) =>
+  (await computer.find(name)).earlier ?? [];
 
 describe.each([
-  ['a backup', backup],
-  ['a run file', (page: Page) => show(page).then(() => runFile(page))],
+  ['a backup', (from: Computer) => from.backup()],
+  ['a run file', (from: Computer, name?: string) => from.runFile(name)],
 ])('%s', (_, save) => {
-  it('takes each edit to the other machine, even if its clock is a year ahead', async () => {
-    const [here, hall] = [await office(), await machine(365)];
-    const monday = await save(here);
-    await open(hall, monday);
-    expect((await find(hall)).changedAt).toBe((await find(here)).changedAt);
-    await edit(hall, 'Tuesday');
-    await open(here, await save(hall));
-    expect(await steps(here)).toBe('Monday Tuesday');
-    await edit(here, 'Friday');
-    await open(hall, await save(here));
-    await open(hall, monday);
-    await open(here, await backup(hall));
-    for (const page of [here, hall]) {
-      await open(page, monday);
-      expect(await steps(page)).toBe('Monday Tuesday Friday');
-      expect(await names(page)).toEqual(['Demo', DATED, DATED]);
+  it('takes each edit to the other computer, even if its clock is a year ahead', async () => {
+    const [office, hall] = await twoComputers(365);
+    const monday = await save(office);
+    expect((await hall.find()).changedAt).toBe((await office.find()).changedAt);
+    await hall.edit('Tuesday');
+    expect(await office.open(await save(hall))).toMatchObject({
+      changes: [{ type: 'later', name: 'Demo' }],
+    });
+    await office.edit('Friday');
+    await hall.open(await save(office));
+    for (const computer of [office, hall]) {
+      expect(await computer.open(monday)).toMatchObject({
+        changes: [{ type: 'earlier', name: 'Demo' }],
+      });
+      expect(await computer.lecture()).toEqual(['Monday Tuesday Friday']);
+      expect(await computer.names()).toEqual(['Demo']);
     }
+    expect(await earlierOf(hall)).toMatchObject([
+      { name: DATED },
+      { standing: { type: 'earlier' } },
+    ]);
+    expect(await hall.backup()).not.toMatch(/"name": "Demo \(/);
   });
 
   it('shows the later version in place of the open one, and at the plain address', async () => {
-    const [here, hall] = [await office(), await machine(2)];
-    await open(hall, await save(here));
-    await edit(hall, 'Tuesday');
-    await open(here, await save(hall));
-    expect(here.address?.name).toBe('Demo');
-    here.tab.close();
-    const next = await new Page(here.storage).boot();
-    expect(next.address?.name).toBe('Demo');
-    await next.controller.bookmark(9000, 'Friday');
-    expect(await steps(next)).toBe('Monday Tuesday Friday');
+    const [office, hall] = await twoComputers();
+    await hall.edit('Tuesday');
+    await office.open(await save(hall));
+    expect(office.page.address?.name).toBe('Demo');
+    const next = new Computer(await office.page.revisit());
+    expect(next.page.address?.name).toBe('Demo');
+    await next.page.controller.bookmark(9000, 'Friday');
+    expect(await next.steps()).toBe('Monday Tuesday Friday');
   });
 
-  it('adds an earlier version with its date, and says so', async () => {
-    const page = await office();
-    const [monday, { changedAt }] = [await save(page), await find(page)];
-    await edit(page, 'Tuesday');
-    const result = await open(page, monday);
-    expect(JSON.stringify([result, page.notices])).toContain('"type":"earlier"');
-    expect(await steps(page)).toBe('Monday Tuesday');
-    expect(await named(page)).toContainEqual(expect.objectContaining({ name: DATED, changedAt }));
+  it('carries a return to an earlier version', async () => {
+    const [office, hall] = await twoComputers();
+    await hall.edit('Tuesday');
+    await office.open(await save(hall));
+    const [monday] = await earlierOf(office);
+    expect(await office.page.controller.returnToVersion(monday?.id ?? '')).toBe(true);
+    expect(office.page.address).toMatchObject({ id: monday?.id, name: 'Demo' });
+    expect(await hall.open(await save(office))).toMatchObject({ changes: [{ type: 'later' }] });
+    for (const computer of [office, hall]) {
+      expect(await computer.lecture()).toEqual(['Monday']);
+      expect(await computer.names()).toEqual(['Demo']);
+      expect(await earlierOf(computer)).toHaveLength(1);
+    }
   });
 
-  it('takes a picture to the other machine, even if nothing else was edited', async () => {
-    const [here, hall] = [await office(), await machine(2)];
-    await here.controller.deleteBookmark(1);
-    await here.controller.setPicture('leases');
-    await open(hall, await save(here));
-    await here.controller.setPicture('watches');
-    await open(hall, await save(here));
-    await show(hall);
-    expect(await runFile(hall)).toContain('"picture":"watches"');
+  it('lists separate edits, and plays the same one on both computers', async () => {
+    const [office, hall] = await twoComputers();
+    await office.edit('Mine');
+    await hall.edit('Tuesday');
+    const [ours, theirs] = [await save(office), await save(hall)];
+    const change = { name: 'Demo', other: DATED };
+    expect((await office.open(theirs)).changes).toEqual([{ ...change, type: 'file-plays' }]);
+    expect((await hall.open(ours)).changes).toEqual([{ ...change, type: 'stored-plays' }]);
+    for (const computer of [office, hall]) {
+      const names = await computer.names();
+      expect(names).toEqual(['Demo', DATED]);
+      expect(await computer.lecture()).toEqual(['Monday Tuesday']);
+      expect(await computer.steps(names[1])).toBe('Monday Mine');
+    }
+  });
+
+  it('replaces a run that was renamed and edited', async () => {
+    const [office, hall] = await twoComputers();
+    const old = await save(office);
+    await office.rename('Demo', 'Failover');
+    await office.edit('Tuesday', 'Failover');
+    expect((await hall.open(await save(office, 'Failover'))).changes).toEqual([
+      { type: 'later', name: 'Failover', other: 'Demo' },
+    ]);
+    await hall.open(old);
+    expect(await hall.names()).toEqual(['Failover']);
+    expect(await hall.lecture()).toEqual(['Monday Tuesday']);
+  });
+
+  it.each([
+    ['contents', '"Monday"', '"Sunday"', 'Demo', 'Sunday'],
+    ['name', '"name": "Demo"', '"name": "Vote"', 'Vote', 'Monday'],
+  ])('is not already here if its %s was edited by hand', async (__, from, to, name, steps) => {
+    const [office, hall] = await twoComputers();
+    const file = (await save(office)).replace(from, to);
+    expect((await hall.open(file)).changes).toHaveLength(1);
+    await hall.open(file);
+    expect([await hall.names(), await hall.lecture()]).toEqual([[name], [steps]]);
+    expect(await earlierOf(hall, name)).toHaveLength(Number(name === 'Demo'));
+  });
+
+  it('takes a picture to the other computer, even if nothing else was edited', async () => {
+    const [office, hall] = await twoComputers();
+    for (const picture of ['leases', 'watches']) {
+      await office.page.controller.setPicture(picture);
+      await hall.open(await save(office));
+    }
+    expect(await hall.runFile()).toContain('"picture":"watches"');
   });
 
   it('leaves the name to an unrelated run with the same seed', async () => {
-    const [page, other] = [await office(), await office(2, 'Mine')];
-    await open(page, await save(other));
-    await edit(other, 'Friday');
-    await open(page, await save(other));
-    expect(await steps(page)).toBe('Monday');
-    expect(await names(page)).toEqual(['Demo', DATED, 'Demo (2)']);
+    const [[office], other] = [await twoComputers(), await Computer.start('x', 2)];
+    await other.record('Demo', 'Mine');
+    expect((await office.open(await save(other))).changes).toEqual([
+      { type: 'taken', name: 'Demo', other: 'Demo (2)' },
+    ]);
+    await other.edit('Friday');
+    await office.open(await save(other));
+    expect(await office.names()).toEqual(['Demo', 'Demo (2)']);
+    expect([await office.steps(), await office.steps('Demo (2)')]).toEqual([
+      'Monday',
+      'Mine Friday',
+    ]);
+    const fresh = await Computer.start('f');
+    await fresh.open(await office.backup());
+    expect(await fresh.steps()).toBe('Monday');
   });
 
-  it('renames the earlier version while another tab has it', async () => {
-    const [here, hall] = [await office(), await machine(2)];
-    await open(hall, await save(here));
-    await edit(hall, 'Tuesday');
-    await open(await new Page(here.storage).boot(), await save(hall));
-    await here.controller.bookmark(9000, 'Mine');
-    expect(await steps(here)).toBe('Monday Tuesday');
-    await open(hall, await backup(here));
-    expect(await steps(hall)).toBe('Monday Tuesday');
-    expect((await named(here))[0]).toMatchObject({ name: DATED, openIn: 'this-tab' });
+  it('is added once if three tabs open it at the same time', async () => {
+    const [[office], hall] = [await twoComputers(), await Computer.start('x')];
+    const file = await save(office);
+    const tabs = [hall, await hall.newTab(), await hall.newTab()];
+    await Promise.all(tabs.map((tab) => tab.open(file)));
+    expect(await hall.names()).toEqual(['Demo']);
+    expect(await earlierOf(hall)).toEqual([]);
+  });
+});
+
+describe('separate edits', () => {
+  async function edited(): Promise<[Computer, Computer, string]> {
+    const [office, hall] = await twoComputers();
+    await office.edit('Mine');
+    await hall.edit('Tuesday');
+    await office.open(await hall.backup());
+    await hall.open(await office.backup());
+    return [office, hall, (await office.names())[1] ?? ''];
+  }
+
+  it.each<[string, (at: Computer, other: string) => Promise<unknown>, string[], string]>([
+    ['deleting the other', (at, other) => at.delete(other), ['Demo'], 'Monday Tuesday'],
+    ['deleting the played one', (at) => at.delete('Demo'), ['Demo'], 'Monday Mine'],
+    ['naming the other', (at, other) => at.rename(other, 'B'), ['B', 'Demo'], 'Monday Tuesday'],
+    [
+      'choosing the other',
+      async (at, other) => at.page.controller.returnToVersion((await at.find(other)).id),
+      ['Demo'],
+      'Monday Mine',
+    ],
+  ])('are settled on both computers by %s', async (_, settle, names, steps) => {
+    const [office, hall, other] = await edited();
+    await settle(office, other);
+    await office.open(await hall.backup());
+    await hall.open(await office.backup());
+    for (const computer of [office, hall])
+      expect([await computer.names(), await computer.lecture()]).toEqual([names, [steps]]);
+  });
+
+  it('result from editing an earlier version, and the page says so once', async () => {
+    const [office, hall] = await twoComputers();
+    await hall.edit('Tuesday');
+    await office.open(await hall.backup());
+    await office.page.controller.openSavedRun((await earlierOf(office))[0]?.id ?? '');
+    expect(office.page.address?.name).toEqual(DATED);
+    office.page.notices.length = 0;
+    for (const at of [8000, 9000]) await office.page.controller.bookmark(at, 'Mine');
+    expect(office.page.notices).toMatchObject([{ change: { type: 'separate', name: 'Demo' } }]);
+    expect(await office.names()).toEqual(['Demo', DATED]);
   });
 });
 
 describe('a name', () => {
   it('is refused if another run has it', async () => {
-    const page = await office();
-    await page.controller.newRun({});
-    await rename(page, 'Other');
-    expect(await rename(page, ' Demo ')).toBe('taken');
-    expect(await page.controller.renameRun((await find(page)).id, 'Other')).toBe('taken');
-    expect(await names(page)).toEqual(['Demo', 'Other']);
+    const [office] = await twoComputers();
+    await office.record('Other', 'Mine');
+    expect(await office.rename('Other', ' Demo ')).toBe('taken');
+    expect(await office.rename('Demo', 'Other')).toBe('taken');
+    expect(await office.names()).toEqual(['Demo', 'Other']);
   });
 
   it('follows a renaming, which an old backup does not undo', async () => {
-    const [here, hall] = [await office(), await machine(2)];
-    const old = await backup(here);
-    await open(hall, old);
-    await rename(here, 'Failover');
-    await open(hall, await backup(here));
-    expect(await open(hall, old)).toMatchObject({
-      runs: { added: 0, changes: [{ type: 'known', name: 'Demo', as: 'Failover' }] },
+    const [office, hall] = await twoComputers();
+    const old = await office.backup();
+    await office.rename('Demo', 'Failover');
+    expect((await hall.open(await office.backup())).changes).toEqual([
+      { type: 'renamed', name: 'Failover', other: 'Demo' },
+    ]);
+    expect(await hall.open(old)).toMatchObject({
+      added: 0,
+      changes: [{ type: 'known', name: 'Failover', other: 'Demo' }],
     });
-    expect(await names(hall)).toEqual(['Failover']);
+    expect([await hall.names(), await hall.lecture()]).toEqual([['Failover'], ['Monday']]);
   });
 
-  it('stays with the later version, and the page says so, if the earlier one is edited', async () => {
-    const [here, hall] = [await office(), await machine(2)];
-    const id = here.address?.id ?? '';
-    await open(hall, await backup(here));
-    await edit(hall, 'Tuesday');
-    await open(here, await backup(hall));
-    await here.controller.openSavedRun(id);
-    here.notices.length = 0;
-    for (const at of [8000, 9000]) await here.controller.bookmark(at, 'Mine');
-    expect(here.notices).toEqual([
-      { type: 'run-named', change: { type: 'separate', name: 'Demo', as: DATED } },
-    ]);
-    expect(await steps(here)).toBe('Monday Tuesday');
+  it.each(['one backup', 'two files'])('passes to a new run in %s', async (how) => {
+    const [office, hall] = await twoComputers();
+    await office.rename('Demo', 'Demo old');
+    await office.record('Demo', 'New');
+    if (how === 'one backup') await hall.open(await office.backup());
+    else for (const name of ['Demo', 'Demo old']) await hall.open(await office.runFile(name));
+    expect(await hall.names()).toEqual(['Demo', 'Demo old']);
+    expect([await hall.steps(), await hall.lecture()]).toEqual(['New', ['Monday']]);
+  });
+
+  it('comes back with a backup after it was cleared', async () => {
+    const [office, hall] = await twoComputers();
+    await hall.rename('Demo', '');
+    await hall.open(await office.backup());
+    expect([await hall.names(), await hall.lecture()]).toEqual([['Demo'], ['Monday']]);
   });
 
   it('stays with its run if the disk has no room for the later version', async () => {
-    const [here, hall] = [await office(), await machine(2)];
-    await open(hall, await backup(here));
-    await edit(hall, 'Tuesday');
-    here.storage.list.refusal = new DOMException('', 'QuotaExceededError');
-    expect(await open(here, await backup(hall))).toMatchObject({
-      runs: { failed: [{ reason: 'not-stored' }] },
+    const [office, hall] = await twoComputers();
+    await hall.edit('Tuesday');
+    office.page.storage.list.refusal = FULL;
+    expect(await office.open(await hall.backup())).toMatchObject({
+      failed: [{ reason: 'not-stored' }],
     });
-    expect(await steps(here)).toBe('Monday');
+    expect(await office.steps()).toBe('Monday');
   });
 });
 
-describe('the last release', () => {
-  it('has backups with one name twice, which open whole and only once', async () => {
-    const page = await machine(1);
-    expect(await open(page, released('twice.runs.json'))).toMatchObject({ runs: { added: 3 } });
-    expect(await open(page, released('twice.runs.json'))).toMatchObject({ runs: { known: 3 } });
-    await open(page, released('monday.run.json'));
-    expect(page.address?.name).toBe('Demo (2)');
-    expect(page.branches).toMatchObject([{ name: 'Left' }, { current: true }]);
-    expect(await names(page)).toEqual(['Demo', 'Demo (2)', 'Other']);
-    expect(await find(page)).toMatchObject({
-      isUndated: true,
-      details: { lastAction: expect.stringContaining('improved') },
-    });
+describe('a plan', () => {
+  const addScene = async (computer: Computer, scene: string) => {
+    const { id, scenes } = await computer.plan();
+    await computer.page.controller.editPlan(id, { scenes: [...scenes, scene] });
+  };
+  const scenesOf = async ({ page }: Computer) =>
+    (await page.controller.listPlans()).map(({ scenes }) => scenes.slice(1).join(' '));
+
+  it('takes a new run with the name of its deleted one, also on the other computer', async () => {
+    const [office, hall] = await twoComputers();
+    await office.rename('Demo', 'Vote');
+    await office.delete('Vote');
+    await office.record('Vote', 'New');
+    await hall.rename('Demo', 'Vote');
+    expect((await hall.open(await office.backup())).plans).toMatchObject([{ type: 'updated' }]);
+    for (const computer of [office, hall])
+      expect([await computer.lecture(), await computer.steps('Vote')]).toEqual([['New'], 'New']);
+    expect(await hall.steps('Vote (2)')).toBe('Monday');
   });
 
-  it('has files that never displace a run', async () => {
-    const page = await machine(1);
-    await open(page, released('monday.run.json'));
-    const { id } = await find(page);
-    await open(page, released('twice.runs.json'));
-    expect((await find(page)).id).toBe(id);
+  it('keeps both edits after one clock was a day fast', async () => {
+    const [office, hall] = await twoComputers(0);
+    office.page.storage.clockError += DAY;
+    await addScene(office, 'quorum');
+    office.page.storage.clockError -= DAY;
+    await hall.open(await office.backup());
+    await addScene(office, 'locks');
+    await addScene(hall, 'leases');
+    expect((await hall.open(await office.backup())).plans).toMatchObject([{ type: 'forked' }]);
+    await office.open(await hall.backup());
+    for (const computer of [office, hall])
+      expect((await scenesOf(computer)).toSorted()).toEqual(['quorum leases', 'quorum locks']);
+
+    const copy = (await office.page.controller.listPlans()).find(({ isSeparate }) => isSeparate);
+    await office.page.controller.deletePlan(copy?.id ?? '');
+    await office.open(await hall.backup());
+    await hall.open(await office.backup());
+    expect(await scenesOf(office)).toHaveLength(1);
+    expect(await scenesOf(hall)).toEqual(await scenesOf(office));
   });
 
-  it('has lists with one name twice, of which the edited run keeps it', async () => {
-    const before = await office();
-    const monday = released('monday.run.json');
-    await open(before, monday);
-    const page = await asReleased(before, 'Demo');
-    expect(await steps(page)).toBe('Monday');
-    expect(await names(page)).toEqual(['Demo', 'Demo (2)']);
-    expect(page.notices).toContainEqual(expect.objectContaining({ type: 'run-named' }));
+  it('is replaced by a continuation, but not by an earlier version', async () => {
+    const [office, hall] = await twoComputers(-30);
+    const old = await office.backup();
+    await addScene(hall, 'quorum');
+    const [{ id }, file] = [await office.plan(), await hall.backup()];
+    const results = await Array.fromAsync([file, old, file], (each) => office.open(each));
+    expect(results.map(({ plans }) => plans?.[0]?.type)).toEqual(['updated', 'earlier', 'known']);
+    expect(await office.page.controller.listPlans()).toMatchObject([
+      { id, scenes: ['run:Demo', 'quorum'] },
+    ]);
   });
 
-  it('has stored the same run on two machines, which both edit', async () => {
-    const [first, second] = [await office(), await machine(2)];
-    await open(second, await backup(first));
-    const [here, hall] = [await asReleased(first), await asReleased(second)];
-    await edit(here, 'Mine');
-    await edit(hall, 'Tuesday');
-    await open(here, await backup(hall));
-    expect(await steps(here)).toBe('Monday Tuesday');
-    expect(await names(here)).toEqual(['Demo', DATED]);
+  it('is stored with its run’s new name as soon as the edit is done', async () => {
+    const [office] = await twoComputers();
+    await addScene(office, 'quorum');
+    await office.rename('Demo', 'Vote');
+    const restarted = await Computer.start('r', 0, office.page.storage.copy());
+    expect((await restarted.plan()).scenes).toEqual(['run:Vote', 'quorum']);
   });
 
-  it('has stored a run on one machine that continues the run on another', async () => {
-    const [here, hall] = [await machine(1), await machine(2)];
-    await open(here, released('twice.runs.json'));
-    await open(hall, released('monday.run.json'));
-    await edit(here, 'Tuesday');
-    await open(hall, await runFile(here));
-    expect(await steps(hall)).toBe('Tuesday');
+  it('stays in the tab while the disk is full, and is stored with the next edit', async () => {
+    const [office] = await twoComputers();
+    office.page.storage.list.refusal = FULL;
+    await addScene(office, 'quorum');
+    expect(await office.plan()).toMatchObject({ isUnsaved: true });
+    expect(await office.backup()).toContain('"quorum"');
+    office.page.storage.list.refusal = undefined;
+    await addScene(office, 'locks');
+    expect(await scenesOf(await office.newTab())).toEqual(['quorum locks']);
+  });
+
+  it('is deleted with everything else', async () => {
+    const [office] = await twoComputers();
+    await office.page.controller.deleteStored();
+    expect(await scenesOf(await office.newTab())).toEqual([]);
   });
 });
 
-it('rejects a file whose date is not one', async () => {
-  const file = (await runFile(await office())).replace(/"editedAt":\d+/, '"editedAt":1e300');
-  expect(parseSharedRun(file)).toMatchObject({ where: 'version.editedAt (line 4)' });
+it('deletes the earlier versions with their run', async () => {
+  const [office, hall] = await twoComputers();
+  await hall.edit('Tuesday');
+  await office.open(await hall.backup());
+  await office.delete('Demo');
+  expect(await office.page.controller.listRuns()).toMatchObject([{ name: '' }]);
+});
+
+it('stays at four runs that are edited and moved there and back', async () => {
+  const [office, hall] = await twoComputers();
+  const names = ['A', 'B', 'C', 'Demo'];
+  for (const name of names.slice(0, 3)) await office.record(name, name);
+  for (const [from, to] of [
+    [office, hall],
+    [hall, office],
+    [office, hall],
+  ] as const) {
+    for (const name of names) await from.edit('More', name);
+    await to.open(await from.backup());
+    expect(await to.names()).toEqual(names);
+  }
+});
+
+it('replaces a damaged run with its backup', async () => {
+  const [office, hall] = await twoComputers();
+  hall.page.storage.runs.get((await hall.find()).id)?.records.delete('spec');
+  await hall.open(await office.backup());
+  expect([await hall.names(), await hall.steps()]).toEqual([['Demo'], 'Monday']);
+});
+
+it.each([
+  [/"editedAt":\d+/, '"editedAt":1e300', 'version.editedAt (line 4)'],
+  [/"edits":\{/, '"edits":{"a":-1,', 'version.edits.a (line 4)'],
+])('rejects a file with an invalid version: %s', async (valid, invalid, where) => {
+  const [office] = await twoComputers();
+  expect(parseSharedRun((await office.runFile()).replace(valid, invalid))).toMatchObject({ where });
 });
 
 it('reports the progress of a backup, and stores the states that spare it a replay', async () => {
-  const [page, hall] = [await office(), await machine(2)];
-  const { records } = page;
-  await page.controller.play();
-  await page.run('play run 100ms');
-  await page.controller.newRun({});
+  const [office, hall] = [await Computer.start('o'), await Computer.start('h')];
+  await office.record('Demo', 'Monday');
+  const { records, controller } = office.page;
+  await controller.play();
+  await office.page.run('play run 100ms');
+  await office.record('Other', 'Mine');
   expect([...records.records.keys()]).toContain('standing');
-  await page.run('play run 100ms');
-  await rename(page, 'Other');
   const reports: RunProgress[] = [];
   const report = (progress: RunProgress): void => void reports.push(progress);
-  const { file } = await page.controller.exportNamedRuns(report);
-  await hall.controller.addRuns('a.json', utf8(file), report);
+  const { file } = await controller.exportNamedRuns(report);
+  await hall.page.controller.addRuns('a.json', utf8(file), report);
   expect(reports.map(({ done, total }) => `${done}/${total}`).join()).toBe('0/2,1/2,0/2,1/2');
-  expect(hall.storage.runs.get((await find(hall)).id)?.records.has('standing')).toBe(true);
+  expect(hall.page.storage.runs.get((await hall.find()).id)?.records.has('standing')).toBe(true);
   const states = /"(?:head|state)": .*/g;
   expect(file.match(states)).toHaveLength(4);
-  expect((await backup(hall)).match(states)).toEqual(file.match(states));
+  expect((await hall.backup()).match(states)?.toSorted()).toEqual(file.match(states)?.toSorted());
 });

@@ -58,7 +58,11 @@ async function shownKeys(page: Page): Promise<Keys> {
 
 async function readAllRuns(page: Page): Promise<readonly WholeRun[]> {
   const runs: WholeRun[] = [];
-  for (const { id, name, hasRealData } of await page.controller.listRuns()) {
+  const rows = await page.controller.listRuns();
+  const all = new Map(
+    rows.flatMap((run) => [run, ...(run.earlier ?? [])]).map((run) => [run.id, run]),
+  );
+  for (const { id, name, hasRealData } of all.values()) {
     await page.controller.openSavedRun(id);
     // Opening another run may have made these keys expire.
     if (hasRealData && name === '' && page.address?.id !== id) continue;

@@ -1,9 +1,11 @@
 /** Controller methods for listing, opening, naming and deleting the stored runs. */
 
-import { isNameTaken, withUniqueNames } from '#runtime/controller/run-names.ts';
+import { groupBy } from '#base/group-by.ts';
+import { deleteVersions, renameStored, returnTo } from '#runtime/controller/run-edits.ts';
 import type { Session } from '#runtime/controller/session.ts';
-import type { ListedRun } from '#runtime/run/retention.ts';
-import { editedAtOf } from '#runtime/run/run-version.ts';
+import { plansOf } from '#runtime/plans/controls.ts';
+import type { ArrangedRun } from '#runtime/run/arrange-runs.ts';
+import { editedAtOf, versionOf } from '#runtime/run/run-version.ts';
 import {
   FIRST_RUN,
   RUN_NAME_MAX,
@@ -12,12 +14,12 @@ import {
 } from '#protocol/saved-runs.ts';
 import { textStart } from '#base/text/shorten.ts';
 
-function toView(run: ListedRun, openIn: SavedRun['openIn']): SavedRun {
-  const { id, name, origin, members, bytes, hasRealData, details } = run;
+function toView(run: ArrangedRun, openIn: SavedRun['openIn']): SavedRun {
+  const { id, listedName, origin, members, bytes, hasRealData, details, standing } = run;
   const editedAt = editedAtOf(run, run.naming);
   return {
     id,
-    name,
+    name: listedName,
     origin,
     members,
     changedAt: editedAt ?? run.changedAt,
@@ -27,7 +29,20 @@ function toView(run: ListedRun, openIn: SavedRun['openIn']): SavedRun {
     details,
     openIn,
     isStored: true,
+    ...(standing && { standing: { type: standing.type, current: standing.current.listedName } }),
   };
+}
+
+/** Returns whether a run other than `id` has a name. */
+async function isNameTaken({ keeper, runs }: Session, id: string, name: string): Promise<boolean> {
+  const { library, saver } = keeper;
+  // A duplicate of this tab may have stored its own version of a link under the same ID.
+  const isListed = id !== saver?.summary.id || saver.identity.owner !== undefined;
+  const listed = ((await library?.list()) ?? []).filter((run) => run.standing?.type !== 'earlier');
+  return (
+    listed.some((run) => run.listedName === name && (run.id !== id || !isListed)) ||
+    runs.unstored.some((run) => run.name === name && run.owner === undefined)
+  );
 }
 
 export function savedRunControls(session: Session): SavedRunControls {
@@ -50,8 +65,36 @@ export function savedRunControls(session: Session): SavedRunControls {
     return isRemoved;
   };
 
-  const removeOrReport = async (id: string): Promise<void> => {
-    if (!(await remove(id))) updates.tell({ type: 'run-in-use' });
+  const removeOrReport = async (id: string): Promise<boolean> => {
+    const isRemoved = await remove(id);
+    if (!isRemoved) updates.tell({ type: 'run-in-use' });
+    return isRemoved;
+  };
+
+  /** A new cluster takes the place of this tab's run. */
+  const removeVersion = async (id: string): Promise<boolean> => {
+    const { saver } = keeper;
+    if (id !== saver?.summary.id) return removeOrReport(id);
+    let isRemoved = false;
+    await saver.checkOwner();
+    // Another tab may have stored its own version under the same ID.
+    await runs.discard(async () => {
+      if (saver.identity.owner !== undefined) isRemoved = await removeOrReport(id);
+    });
+    return isRemoved;
+  };
+
+  /** Most users have no plans, and need not load their code. */
+  const followRuns = async (named?: string): Promise<void> => {
+    const stored = await keeper.library?.readPlans().catch(() => undefined);
+    if (stored?.size !== 0) await (await plansOf(session)).followRuns(named);
+  };
+
+  const rename = async (id: string, name: string): Promise<boolean> => {
+    await followRuns();
+    const isListed = await renameStored(session, id, name);
+    await followRuns(name);
+    return isListed;
   };
 
   const removeAll = async (): Promise<void> => {
@@ -61,6 +104,7 @@ export function savedRunControls(session: Session): SavedRunControls {
     const listed = (await keeper.library?.list().catch(fail)) ?? [];
     for (const id of new Set([FIRST_RUN, ...listed.map((run) => run.id)]))
       await removeOrReport(id).catch(fail);
+    if (!(await plansOf(session).then((plans) => plans.deleteAll(), fail))) fail();
     // The user already knows if storage is blocked altogether.
     if (hasFailed && !keeper.isKnownBlocked) updates.tell({ type: 'runs-not-deleted' });
   };
@@ -69,28 +113,40 @@ export function savedRunControls(session: Session): SavedRunControls {
     listRuns: () =>
       edit(async () => {
         const { library, saver } = keeper;
-        const listed = await withUniqueNames(session, (await library?.listAll()) ?? []);
+        const listed = (await library?.listAll()) ?? [];
         const open = (await library?.openRuns()) ?? new Set<string>();
+        saver?.follow(listed);
+        const isOurs = ({ id }: ArrangedRun): boolean => id === saver?.summary.id;
         const isElsewhere = (id: string): boolean => open.has(id) && id !== library?.reservedId;
-        const isOurs = ({ id }: ListedRun): boolean => id === saver?.summary.id;
-        saver?.follow(listed.find(isOurs));
-        const others = listed
-          .filter((run) => !isOurs(run))
-          .map((run) => toView(run, isElsewhere(run.id) ? 'other-tab' : undefined));
+        const isEarlier = ({ standing }: ArrangedRun): boolean => standing?.type === 'earlier';
+        const byRun = groupBy(listed.filter(isEarlier), ({ standing }) => standing?.current.id);
+        const viewOf = (run: ArrangedRun): SavedRun => {
+          const earlier = byRun.get(run.id)?.map(viewOf);
+          const openIn = isOurs(run) ? 'this-tab' : isElsewhere(run.id) ? 'other-tab' : undefined;
+          return { ...toView(run, openIn), ...(earlier && { earlier }) };
+        };
+        const others = listed.filter((run) => !isOurs(run) && !isEarlier(run)).map(viewOf);
         if (saver === undefined) return others;
-        const { summary, name, refusal } = saver;
-        const ours = toView({ ...summary, name, naming: saver.identity.naming }, 'this-tab');
+        const { summary, name, listedName, refusal } = saver;
+        const own = { ...summary, name, naming: saver.identity.naming };
+        const stored = listed.find(isOurs);
+        const ours = viewOf({
+          ...own,
+          version: versionOf(own),
+          listedName,
+          standing: stored?.standing,
+        });
         const { isUnchangedLesson } = session;
-        return [{ ...ours, isStored: listed.some(isOurs), refusal, isUnchangedLesson }, ...others];
+        return [{ ...ours, isStored: stored !== undefined, refusal, isUnchangedLesson }, ...others];
       }),
     refreshRunName: () => edit(() => keeper.refreshName()),
     openSavedRun: (id) => session.turn(() => runs.switchTo(id)),
     renameRun: (id, typed) =>
       edit(async () => {
         const name = textStart(typed.trim(), RUN_NAME_MAX);
-        const { library, saver } = keeper;
+        const { saver } = keeper;
         if (name !== '' && (await isNameTaken(session, id, name))) return 'taken';
-        if (id !== saver?.summary.id) return (await library?.rename(id, name)) === true;
+        if (id !== saver?.summary.id) return rename(id, name).finally(() => keeper.refreshName());
         if (name !== '' && session.isUnchangedLesson)
           throw new Error('an unchanged example or lesson cannot be saved as a run');
         await saver.checkOwner();
@@ -98,24 +154,27 @@ export function savedRunControls(session: Session): SavedRunControls {
         // Storing the run may give it a different ID.
         await session.save();
         const isListed =
-          saver.identity.owner !== undefined && (await library?.rename(saver.summary.id, name));
+          saver.identity.owner !== undefined && (await rename(saver.summary.id, name));
         if (!isListed && name !== '') throw new Error('the run could not be stored');
         saver.name = name;
         await session.keeper.refreshName();
         return true;
       }),
+    returnToVersion: (id) =>
+      edit(async () => {
+        await session.save();
+        const versions = await returnTo(session, id);
+        const shown = keeper.saver?.summary.id;
+        await keeper.refreshName();
+        if (shown !== id && versions.some((run) => run.id === shown)) await runs.switchTo(id);
+        return versions.length > 0;
+      }),
     deleteRun: (id) =>
       edit(async () => {
-        const { saver, library } = keeper;
-        if (id !== saver?.summary.id) await removeOrReport(id);
-        else {
-          await saver.checkOwner();
-          // Another tab may have stored its own version under the same ID.
-          await runs.discard(async () => {
-            if (saver.identity.owner !== undefined) await removeOrReport(id);
-          });
-        }
-        await library?.prune();
+        await followRuns();
+        await deleteVersions(session, id, removeVersion);
+        await keeper.refreshName();
+        await keeper.library?.prune();
         // The browser may now have room for the current run.
         keeper.saver?.retry();
       }),

@@ -4,6 +4,8 @@
  * no list.
  */
 
+import type { StoredPlan } from '#runtime/plans/stored-plan.ts';
+import { arrangeRuns, type ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import {
   claimRun,
   loadRun,
@@ -17,7 +19,7 @@ import { eraseRun, Pruner } from '#runtime/run/pruning.ts';
 import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
 import { hasRealData, storedDetails, type RunCommands } from '#runtime/run/run-details.ts';
 import { RunList, summaryOf } from '#runtime/run/run-list.ts';
-import { nextEditAt, withVersion, type Naming, type RunVersion } from '#runtime/run/run-version.ts';
+import { withVersion, type Naming, type StatedVersion } from '#runtime/run/run-version.ts';
 import type { StoredResult, StoredRun } from '#runtime/run/stored-run.ts';
 import type { LockedRecords, RunStorage, WorkerEnvironment } from '#runtime/workers/environment.ts';
 import { FIRST_RUN, type RunOrigin } from '#protocol/saved-runs.ts';
@@ -43,9 +45,9 @@ export class RunLibrary {
   }
 
   /** Returns the listed runs, from the most recently changed. */
-  async list(): Promise<readonly ListedRun[]> {
+  async list(): Promise<readonly ArrangedRun[]> {
     await this.#pruner.idle;
-    return (await this.#list.read()).runs;
+    return arrangeRuns((await this.#list.read()).runs);
   }
 
   /** Returns one listed run, without reading the rest of the list. */
@@ -68,14 +70,14 @@ export class RunLibrary {
   }
 
   /** Like {@link list}, but deletes expired runs and completes those of earlier releases. */
-  async listAll(): Promise<readonly ListedRun[]> {
+  async listAll(): Promise<readonly ArrangedRun[]> {
     await this.#listFirstRun();
     let listed = await this.list();
     if (this.#pruner.suspects(listed).size > 0) listed = await this.prune().then(() => this.list());
-    const runs: ListedRun[] = [];
+    const runs: ArrangedRun[] = [];
     for (const run of listed) {
       const lacksDetails = run.details === undefined && run.bytes <= DETAILED_BYTES_MAX;
-      runs.push(lacksDetails ? await this.#addDetails(run).catch(() => run) : run);
+      runs.push(lacksDetails ? { ...run, ...(await this.#addDetails(run).catch(() => run)) } : run);
     }
     return runs;
   }
@@ -169,16 +171,21 @@ export class RunLibrary {
   }
 
   /** Stores a run from a file without opening it, and returns its ID. */
-  async add(run: StoredRun, origin: RunOrigin, name: string, version: RunVersion): Promise<string> {
+  async add(
+    run: StoredRun,
+    origin: RunOrigin,
+    version: StatedVersion,
+    naming?: Naming,
+  ): Promise<string> {
     const summary = {
       ...withVersion(newSummary(this.#setup, run, origin, true), version),
       details: storedDetails(run),
     };
     const refusals: unknown[] = [];
     const owned = await this.claim(summary.id, undefined, (error) => refusals.push(error));
-    if (owned === undefined) return this.add(run, origin, name, version);
+    if (owned === undefined) return this.add(run, origin, version, naming);
     try {
-      await this.announce(summary, name);
+      await this.announce(summary, naming);
       if (!(await this.#writeWhole(owned, run, summary))) throw refusals[0];
     } catch (error) {
       await eraseRun(this.#list, summary.id, owned.records).catch(() => undefined);
@@ -218,8 +225,8 @@ export class RunLibrary {
   }
 
   /** @see RunList.announce */
-  announce(summary: RunSummary, name?: string): Promise<void> {
-    return this.#list.announce(summary, name);
+  announce(summary: RunSummary, naming?: Naming): Promise<void> {
+    return this.#list.announce(summary, naming);
   }
 
   /** @see RunList.describe */
@@ -227,18 +234,21 @@ export class RunLibrary {
     return this.#list.describe(summary);
   }
 
-  /** Names a run for the user, which is an edit. Resolves to false if the run is not listed. */
-  async rename(id: string, name: string): Promise<boolean> {
-    const run = await this.find(id);
-    if (run === undefined) return false;
-    const editedAt = nextEditAt(run, run.naming, this.#setup.date());
-    await this.setNames(new Map([[id, { name, editedAt }]]));
-    await this.prune();
-    return true;
-  }
-
   setNames(names: ReadonlyMap<string, Naming>): Promise<void> {
     return this.#list.setNames(names);
+  }
+
+  readPlans(): Promise<ReadonlyMap<string, StoredPlan>> {
+    return this.#list.readPlans();
+  }
+
+  writePlans(plans: ReadonlyMap<string, StoredPlan | undefined>): Promise<void> {
+    return this.#list.writePlans(plans);
+  }
+
+  /** @see RunStorage.exclusively */
+  exclusively<T>(task: () => Promise<T>): Promise<T> {
+    return this.#storage.exclusively(task);
   }
 
   /** Deletes a run. Resolves to false if a tab has it. */
@@ -277,7 +287,6 @@ export const newSummary = (
   isShared: boolean,
 ): RunSummary => ({
   id: newRunId(),
-  lineage: newRunId(),
   origin,
   members: run.spec.options.nodes,
   changedAt: date(),

@@ -1,10 +1,14 @@
 /** Decides which stored runs are kept. Only the user deletes a run that has their work. */
 
-import { versionOf, type Naming } from '#runtime/run/run-version.ts';
+import type { Naming } from '#runtime/run/run-version.ts';
+import type { Edits } from '#runtime/run/version.ts';
 import type { SavedRun } from '#protocol/saved-runs.ts';
 
 /** Describes a run in its own records (own-summary.ts) and in the list. */
-export interface RunSummary extends Omit<SavedRun, 'name' | 'openIn' | 'isStored' | 'refusal'> {
+export interface RunSummary extends Omit<
+  SavedRun,
+  'name' | 'openIn' | 'isStored' | 'refusal' | 'standing' | 'earlier'
+> {
   /** Whether it came from a link or a run file. Such a run is never the user's last own run. */
   readonly isShared: boolean;
   readonly isChanged: boolean;
@@ -12,8 +16,10 @@ export interface RunSummary extends Omit<SavedRun, 'name' | 'openIn' | 'isStored
   readonly usedAt?: number | undefined;
   /** The run that Undo returns to from the start of this one. */
   readonly replaces?: string | undefined;
-  /** The `id` of its versions (run-version.ts). An earlier release's run gets one when it opens. */
+  /** The ID that an earlier release or a file gave it. The one in its naming takes precedence. */
   readonly lineage?: string | undefined;
+  /** The edits of its contents. Undefined until the first one that this release records. */
+  readonly edits?: Edits | undefined;
 }
 
 export interface ListedRun extends RunSummary {
@@ -34,19 +40,11 @@ export const isLasting = (run: ListedRun): boolean =>
   run.name !== '' || (hasWork(run) && !run.hasRealData);
 
 /** Returns the run that the plain address opens. */
-export const lastOwnRun = (runs: readonly ListedRun[]): ListedRun | undefined =>
+export const lastOwnRun = <T extends ListedRun>(runs: readonly T[]): T | undefined =>
   runs
     .filter(({ usedAt }) => usedAt !== undefined)
     .toSorted((a, b) => (a.usedAt ?? 0) - (b.usedAt ?? 0))
     .at(-1);
-
-/** Returns the later version that has taken a run's name, or else the run itself. */
-export function latestVersion(run: ListedRun, runs: readonly ListedRun[]): ListedRun {
-  const { isSuperseded, givenName } = versionOf(run, '');
-  const isSuccessor = ({ name, lineage }: ListedRun): boolean =>
-    name === givenName && lineage === (run.lineage ?? lineage);
-  return (isSuperseded === true ? runs.find(isSuccessor) : undefined) ?? run;
-}
 
 /**
  * Returns the runs to delete, unless a tab has them.

@@ -1,17 +1,22 @@
 /**
- * The list that describes a scope's runs, so that listing reads no run. Its records, in format 1:
+ * The list that describes a scope's runs, so that listing reads no run. Its records, in format 2:
  * - `run-ID`: the run's row, which is written before the run and deleted after it. It is a copy of
  *   the run's own {@link RunSummary}, and may be outdated.
  * - `name-ID`: the user's name for the run, which any tab may write. It is empty once cleared.
- * - `naming-ID`: the {@link Naming}, which is written with the name. Earlier releases have none.
+ * - `naming-ID`: the {@link Naming}, which is written with the name. Format 1 has none, or one
+ *   without an ID and edits.
+ * - `plan-ID`: a lecture plan. Format 1 has none.
  */
 
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { asSerializable, decodeAs, encodePlain } from '#base/serializable.ts';
+import type { StoredPlan } from '#runtime/plans/stored-plan.ts';
+import type { ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
 import { editedAtOf, type Naming } from '#runtime/run/run-version.ts';
-import type { RecordChanges, RecordStorage, RunStorage } from '#runtime/workers/environment.ts';
+import type { RecordChanges, RunStorage } from '#runtime/workers/environment.ts';
 
+const PLAN_PREFIX = 'plan-';
 const nameKeys = (id: string): readonly string[] => [`name-${id}`, `naming-${id}`];
 const dateOf = (run: ListedRun): number => editedAtOf(run, run.naming) ?? run.changedAt;
 
@@ -31,10 +36,16 @@ function listedRuns(records: ReadonlyMap<string, Bytes>): readonly ListedRun[] {
     .toSorted((a, b) => dateOf(b) - dateOf(a));
 }
 
-export function summaryOf(listed: ListedRun): RunSummary {
-  const { name: _name, naming: _naming, wasNamed: _was, isConfirmed: _is, ...summary } = listed;
+export function summaryOf(listed: ListedRun & Partial<ArrangedRun>): RunSummary {
+  const { name: _name, naming: _naming, wasNamed: _was, isConfirmed: _is, ...row } = listed;
+  const { version: _version, listedName: _listed, standing: _standing, ...summary } = row;
   return summary;
 }
+
+const namingRecords = (id: string, naming: Naming): [string, Bytes][] => [
+  [`name-${id}`, utf8(naming.name)],
+  [`naming-${id}`, encodePlain(asSerializable(naming))],
+];
 
 const rowOf = (summary: RunSummary, isConfirmed: boolean): [string, Bytes] => [
   `run-${summary.id}`,
@@ -44,14 +55,14 @@ const rowOf = (summary: RunSummary, isConfirmed: boolean): [string, Bytes] => [
 /** Mutable. Owned by the library. Methods reject if the browser denies access. */
 export class RunList {
   readonly #storage: RunStorage;
-  #records: Promise<RecordStorage> | undefined;
+  #records: ReturnType<RunStorage['openList']> | undefined;
   #hasSeenRuns = false;
 
   constructor(storage: RunStorage) {
     this.#storage = storage;
   }
 
-  #open(): Promise<RecordStorage> {
+  #open(): ReturnType<RunStorage['openList']> {
     return (this.#records ??= this.#storage.openList().catch((error: unknown) => {
       this.#records = undefined;
       throw error;
@@ -59,7 +70,16 @@ export class RunList {
   }
 
   async #write(changes: RecordChanges): Promise<void> {
-    await (await this.#open()).write(changes);
+    const opening = this.#open();
+    const records = await opening;
+    try {
+      await records.write(changes);
+    } catch (error) {
+      // After a quota error, Firefox refuses the connection's next write even if there is room.
+      if (this.#records === opening) this.#records = undefined;
+      records.close?.();
+      throw error;
+    }
   }
 
   /** Whether any reading of the list has found a run. */
@@ -88,12 +108,11 @@ export class RunList {
   /**
    * Lists a run before its records are written, because records that the list lacks could never be
    * deleted. Pruning checks the row if no {@link describe} follows.
-   * @param name the name of a run that had one before it was stored
+   * @param naming that of a run which had a name before it was stored
    */
-  announce(summary: RunSummary, name = ''): Promise<void> {
-    const changes = new Map([rowOf(summary, false)]);
-    if (name !== '') changes.set(`name-${summary.id}`, utf8(name));
-    return this.#write(changes);
+  announce(summary: RunSummary, naming?: Naming): Promise<void> {
+    const names = naming?.name ? namingRecords(summary.id, naming) : [];
+    return this.#write(new Map([rowOf(summary, false), ...names]));
   }
 
   /** Copies a summary that the run's own records have into its row. */
@@ -103,12 +122,30 @@ export class RunList {
 
   /** Writes all names or none. */
   setNames(names: ReadonlyMap<string, Naming>): Promise<void> {
-    const changes = new Map<string, Bytes>();
-    for (const [id, naming] of names) {
-      changes.set(`name-${id}`, utf8(naming.name));
-      changes.set(`naming-${id}`, encodePlain(asSerializable(naming)));
-    }
-    return this.#write(changes);
+    return this.#write(new Map([...names].flatMap(([id, naming]) => namingRecords(id, naming))));
+  }
+
+  async readPlans(): Promise<ReadonlyMap<string, StoredPlan>> {
+    const records = await (await this.#open()).read(PLAN_PREFIX);
+    return new Map(
+      // Written by `writePlans`.
+      [...records].map(([key, bytes]) => [
+        key.slice(PLAN_PREFIX.length),
+        decodeAs<StoredPlan>(bytes),
+      ]),
+    );
+  }
+
+  /** Writes all changes or none. Undefined deletes a plan. */
+  writePlans(plans: ReadonlyMap<string, StoredPlan | undefined>): Promise<void> {
+    return this.#write(
+      new Map(
+        [...plans].map(([id, plan]) => [
+          PLAN_PREFIX + id,
+          plan && encodePlain(asSerializable(plan)),
+        ]),
+      ),
+    );
   }
 
   remove(id: string): Promise<void> {

@@ -1,32 +1,54 @@
-/** Identifies a run across browsers, and dates its last edit. */
+/** Reads the version of a stored run or a run file, and converts those of earlier releases. */
 
+import { editsAt, hashId, merged, type Edits, type Version } from '#runtime/run/version.ts';
 import type { SavedRun } from '#protocol/saved-runs.ts';
 
-/** The part of a run's summary (retention.ts) that dates it. */
-interface DatedRun extends Pick<SavedRun, 'changedAt' | 'isUndated' | 'origin'> {
-  readonly isShared: boolean;
-  readonly isChanged: boolean;
+export interface RunVersion extends Version {
+  /** The name that the user gave the run, if a different run has that name here. */
+  readonly givenName?: string | undefined;
 }
 
-/** The facts that decide which version of a run has its name (place-run.ts). Files carry them. */
-export interface RunVersion {
-  /** The same for all versions of a run, in every browser. */
-  readonly id: string;
-  /** In ms since 1970. Undefined for an unedited run from a file that had no date. */
-  readonly editedAt?: number | undefined;
-  /** The name that the user gave the run, if the page has had to give it a different one. */
-  readonly givenName?: string | undefined;
-  /** Whether it has lost its name to a later version. */
+/** A version as a file or the list has it. Earlier releases and unnamed runs have no `edits`. */
+export interface StatedVersion extends Partial<RunVersion> {
+  /** Set by earlier releases for a version that they listed under a dated name. */
   readonly isSuperseded?: boolean | undefined;
 }
 
 /** A run's name, and its version when it got that name. Any tab may write it. */
-export interface Naming extends Omit<RunVersion, 'id'> {
+export interface Naming extends StatedVersion {
   readonly name: string;
 }
 
+/** The part of a run's summary (retention.ts) that its version depends on. */
+interface EditedRun extends Pick<SavedRun, 'changedAt' | 'isUndated' | 'origin'> {
+  readonly isShared: boolean;
+  readonly isChanged: boolean;
+  readonly lineage?: string | undefined;
+  readonly edits?: Edits | undefined;
+}
+
+/** Earlier releases derived such an ID for a run that had none, which its name then identified. */
+const DERIVED = 'contents-';
+
+/**
+ * Completes the version of an earlier release. Runs with different names could share an ID there,
+ * and each remains a run of its own.
+ * @param undated returns an editor that stands for the edits of a run without a date
+ */
+export function completed(name: string, stated: StatedVersion, undated: () => string): RunVersion {
+  const { id = '', edits, editedAt, isSuperseded = false } = stated;
+  const givenName = isSuperseded ? undefined : stated.givenName;
+  if (edits !== undefined) return { id, edits, editedAt, givenName };
+  return {
+    id: hashId(`${id.startsWith(DERIVED) ? '' : id}/${givenName ?? name}`),
+    edits: editedAt === undefined ? { [undated()]: 1 } : editsAt(editedAt),
+    editedAt,
+    givenName,
+  };
+}
+
 /** Returns when the user last changed or renamed a run, if that is known. */
-export function editedAtOf(run: DatedRun, naming: Naming | undefined): number | undefined {
+export function editedAtOf(run: EditedRun, naming: Naming | undefined): number | undefined {
   // Earlier releases listed the time at which a file was opened.
   const isUndated = run.isUndated ?? (run.isShared && run.origin.type === 'file');
   return isUndated && !run.isChanged
@@ -34,28 +56,28 @@ export function editedAtOf(run: DatedRun, naming: Naming | undefined): number | 
     : Math.max(run.changedAt, naming?.editedAt ?? 0);
 }
 
-/** Returns the date of a new edit, which follows the previous one even if a clock is wrong. */
-export const nextEditAt = (run: DatedRun, naming: Naming | undefined, now: number): number =>
-  Math.max(now, (editedAtOf(run, naming) ?? 0) + 1);
-
-/** @param id the run's identity, which the summary of an earlier release lacks */
+/** Combines the edits of a run's name with those of its contents, which only its owner records. */
 export function versionOf(
-  {
-    name,
-    naming,
-    ...run
-  }: DatedRun & { readonly name: string; readonly naming?: Naming | undefined },
-  id: string,
+  run: EditedRun & { readonly name: string; readonly naming?: Naming | undefined },
 ): RunVersion {
-  const editedAt = editedAtOf(run, naming);
-  // An edit to a superseded version makes it a run of its own, under the name that it has.
-  const isRevived = naming?.isSuperseded === true && naming.editedAt !== editedAt;
-  if (naming?.name !== name || isRevived) return { id, editedAt };
-  return { id, editedAt, givenName: naming.givenName, isSuperseded: naming.isSuperseded };
+  const { name, naming, lineage, edits } = run;
+  const stated = {
+    // An earlier release may have renamed the run since.
+    ...(naming?.name === name && naming),
+    id: naming?.id ?? lineage ?? '',
+    ...(naming?.edits && { edits: naming.edits }),
+    editedAt: editedAtOf(run, naming),
+  };
+  const version = completed(name, stated, () => `opened-${run.changedAt}`);
+  if (edits === undefined) return version;
+  return naming?.edits ? merged(version, { id: '', edits }) : { ...version, edits };
 }
 
-/** Gives a new run the identity and the date of its file. */
-export const withVersion = <T extends DatedRun>(run: T, version: RunVersion | undefined): T =>
+export const givenNameOf = (run: { name: string; version: RunVersion }): string =>
+  run.version.givenName ?? run.name;
+
+/** Gives a new run the date of its file. */
+export const withVersion = <T extends EditedRun>(run: T, version: StatedVersion | undefined): T =>
   version === undefined
     ? run
     : {

@@ -26,7 +26,7 @@ import { branchesOf, sensitiveIn, withoutUndone } from '#runtime/share/whole-run
 import { bookmarksToLink } from '#runtime/share/shared-bookmarks.ts';
 import { encodeRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { encodeLinkText } from '#runtime/share/link-text.ts';
-import type { Plan } from '#protocol/course/plan.ts';
+import type { StoredPlan } from '#runtime/plans/stored-plan.ts';
 import { LINK_CHARACTERS_MAX, VIEW_VALUE_MAX, type SharedRun } from '#protocol/shared-run.ts';
 
 export const RUN_PARAM = 'run=';
@@ -42,14 +42,16 @@ const ACTIONS_FORMAT_VERSION = 2;
 const WHOLE_FORMAT_VERSION = 3;
 /**
  * The format of a file with `version`, or with a bookmark that has a question, a picture or a long
- * name. All earlier formats can be read too.
+ * name.
  */
-export const LATEST_FORMAT_VERSION = 4;
+const DATED_FORMAT_VERSION = 4;
+/** The format of a file whose `version` has `edits`. All earlier formats can be read too. */
+export const LATEST_FORMAT_VERSION = 5;
 /** Key that identifies a file with several runs. Its value is the format version. */
 export const RUNS_MARK = 'etcd-playground runs';
 export const RUNS_FORMAT_VERSION = 1;
-/** The format of such a file with `plans`, which a reader of format 1 would drop. */
-export const PLANS_FORMAT_VERSION = 2;
+/** The format of such a file with `plans`. Those of format 2 have no history. */
+export const PLANS_FORMAT_VERSION = 3;
 
 type ShareOptions = Omit<RunExport, 'spec'>;
 const BARE: ShareOptions = { head: undefined, view: {} };
@@ -77,11 +79,10 @@ export function runToFile(spec: RunSpec, how: ShareOptions = BARE): string {
   const isWhole = branches !== undefined || name !== '' || breakpoints.length > 0 || hasLongNote;
   const plainFormat = actions.length > 0 ? ACTIONS_FORMAT_VERSION : FILE_FORMAT_VERSION;
   const undatedFormat = isWhole ? WHOLE_FORMAT_VERSION : plainFormat;
-  const isLatest =
+  const isDated =
     version !== undefined || !(branches?.bookmarks ?? bookmarks).every(isPlainBookmark);
-  const parts: [string, unknown][] = [
-    [FILE_MARK, isLatest ? LATEST_FORMAT_VERSION : undatedFormat],
-  ];
+  const format = isDated ? DATED_FORMAT_VERSION : undatedFormat;
+  const parts: [string, unknown][] = [[FILE_MARK, version?.edits ? LATEST_FORMAT_VERSION : format]];
   if (name !== '') parts.push(['name', name]);
   if (version !== undefined) parts.push(['version', version]);
   parts.push(['engine', spec.engine], ['seed', spec.seed], ['options', spec.options]);
@@ -103,7 +104,7 @@ export function runToFile(spec: RunSpec, how: ShareOptions = BARE): string {
 }
 
 /** Joins the texts of run files, and any lecture plans, into one file. */
-export function runsToFile(files: readonly string[], plans: readonly Plan[] = []): string {
+export function runsToFile(files: readonly string[], plans: readonly StoredPlan[] = []): string {
   const list = plans.map((plan) => JSON.stringify(plan)).join(',\n');
   const head =
     plans.length === 0 ? RUNS_FORMAT_VERSION : `${PLANS_FORMAT_VERSION}, "plans": [\n${list}]`;

@@ -3,7 +3,7 @@
 import type { ActionSpan } from '#runtime/run/actions.ts';
 import type { BranchState } from '#runtime/run/branches.ts';
 import type { RunHead } from '#runtime/run/run-head.ts';
-import type { RunVersion } from '#runtime/run/run-version.ts';
+import type { StatedVersion } from '#runtime/run/run-version.ts';
 import type { RunSettings } from '#runtime/run/stored-run.ts';
 import type { SharedBookmark } from '#runtime/share/shared-bookmarks.ts';
 import type { RunSpec } from '#sim/commands/spec.ts';
@@ -27,6 +27,6 @@ export interface RunExport {
   /** All branches and their bookmarks. The fields above describe the current one. */
   readonly branches?: BranchState | undefined;
   readonly breakpoints?: RunSettings['breakpoints'] | undefined;
-  /** From format 4 on. */
-  readonly version?: RunVersion | undefined;
+  /** From format 4 on. It has `edits` from format 5 on. */
+  readonly version?: StatedVersion | undefined;
 }

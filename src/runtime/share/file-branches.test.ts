@@ -43,7 +43,7 @@ it.each([
 
 it.each([
   [runsToFile([]), 'runs'],
-  [runsToFile([file]).replace('runs": 1', 'runs": 3'), 'etcd-playground runs'],
+  [runsToFile([file]).replace('runs": 1', 'runs": 4'), 'etcd-playground runs'],
   [runsToFile([file]).replace('runs": 1', 'runs": 2, "plans": {}'), 'plans'],
 ])('rejects a list of runs that is empty or newer (%#)', (text, where) => {
   expect(parseRuns(text)).toMatchObject({ type: 'error', where });

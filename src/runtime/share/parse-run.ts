@@ -28,7 +28,8 @@ import { BREAKPOINTS_MAX, CONDITION_MAX } from '#runtime/playback/breakpoints.ts
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import { textStart } from '#base/text/shorten.ts';
-import { isPlan, planProblem, type Plan } from '#protocol/course/plan.ts';
+import { readPlan, type StoredPlan } from '#runtime/plans/stored-plan.ts';
+import { dateSchema, editsSchema, idSchema } from '#runtime/run/version-schema.ts';
 import { RUN_NAME_MAX } from '#protocol/saved-runs.ts';
 import { inflate } from '#runtime/share/inflate.ts';
 import { actionSpansSchema } from '#runtime/run/actions.ts';
@@ -61,7 +62,7 @@ export interface SeveralRuns {
   readonly type: 'runs';
   readonly runs: readonly (SharedRunResult & { readonly name: string })[];
   /** Undefined for the file of a single run. An invalid plan is listed as an error in `runs`. */
-  readonly plans?: readonly Plan[];
+  readonly plans?: readonly StoredPlan[];
 }
 
 const RUNS_MAX = 10_000;
@@ -231,9 +232,9 @@ function readSeveral({
   plans = [],
 }: Readonly<Record<string, unknown>>): SeveralRuns | Failed {
   if (typeof form !== 'number') return failed('must be a number', RUNS_MARK);
-  if (form !== RUNS_FORMAT_VERSION && form !== PLANS_FORMAT_VERSION)
+  if (!Number.isInteger(form) || form < RUNS_FORMAT_VERSION || form > PLANS_FORMAT_VERSION)
     return failed(
-      `unsupported format ${form}, expected ${RUNS_FORMAT_VERSION} or ${PLANS_FORMAT_VERSION}`,
+      `unsupported format ${form}, expected ${RUNS_FORMAT_VERSION} to ${PLANS_FORMAT_VERSION}`,
       RUNS_MARK,
     );
   if (!Array.isArray(plans) || plans.length > RUNS_MAX)
@@ -241,9 +242,11 @@ function readSeveral({
   const least = plans.length === 0 ? 1 : 0;
   if (!Array.isArray(runs) || runs.length < least || runs.length > RUNS_MAX)
     return failed(`must be a list of ${least} to ${RUNS_MAX} runs`, 'runs');
-  const invalid = plans.flatMap((plan, i) => {
-    const problem = planProblem(plan);
-    return problem ? { ...failed(problem[1], `plans.${i}.${problem[0]}`), name: '' } : [];
+  const parsed = plans.map((plan) => readPlan(plan, form < PLANS_FORMAT_VERSION));
+  const invalid = parsed.flatMap(({ issues }, i) => {
+    const issue = issues?.[0];
+    const where = ['plans', i, issue && v.getDotPath(issue)].filter((part) => part !== null);
+    return issue ? { ...failed(issue.message, where.join('.')), name: '' } : [];
   });
   const read = (json: unknown, i: number): SeveralRuns['runs'][number] => {
     const given = isRecord(json) ? json['name'] : undefined;
@@ -252,7 +255,11 @@ function readSeveral({
     if (result.type === 'ok') return { ...result, name };
     return { ...result, name, where: `runs.${i}${result.where && `.${result.where}`}` };
   };
-  return { type: 'runs', runs: [...runs.map(read), ...invalid], plans: plans.filter(isPlan) };
+  return {
+    type: 'runs',
+    runs: [...runs.map(read), ...invalid],
+    plans: parsed.flatMap((each) => (each.success ? each.output : [])),
+  };
 }
 
 function readFile(json: unknown): SharedRunResult {
@@ -293,7 +300,7 @@ function readFile(json: unknown): SharedRunResult {
     actions,
   );
   if (result.type === 'error') return result;
-  const dated = v.safeParse(format4Schema, { version });
+  const dated = v.safeParse(versionSchema, { version });
   if (!dated.success) return failed(dated.issues[0].message, v.getDotPath(dated.issues[0]) ?? '');
   const run = {
     ...result.run,
@@ -311,16 +318,13 @@ const formatSchema = v.pipe(
   v.maxValue(LATEST_FORMAT_VERSION),
 );
 const nameSchema = v.pipe(v.string(), v.trim(), v.maxLength(RUN_NAME_MAX));
-/** Far beyond any clock's error, and far enough from the end of `Date` for all later edits. */
-const EDITED_AT_MAX = 1e15;
 
-const format4Schema = v.object({
+const versionSchema = v.object({
   version: v.optional(
     v.strictObject({
-      id: v.pipe(v.string(), v.nonEmpty(), v.maxLength(100)),
-      editedAt: v.optional(
-        v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(EDITED_AT_MAX)),
-      ),
+      id: idSchema,
+      edits: v.exactOptional(editsSchema),
+      editedAt: v.optional(dateSchema),
       givenName: v.optional(v.pipe(nameSchema, v.nonEmpty())),
       isSuperseded: v.optional(v.boolean()),
     }),

@@ -1,116 +1,98 @@
-/** Applies the decisions of place-run.ts to the stored runs. */
+/** Reads the stored runs that place-run.ts needs, and writes its decisions. */
 
+import { arrangeRuns, type ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import type { RunLibrary } from '#runtime/run/library.ts';
-import type { ListedRun } from '#runtime/run/retention.ts';
-import { versionOf, type Naming } from '#runtime/run/run-version.ts';
-import { compareRuns, derivedId, type ComparedRun } from '#runtime/share/compare-runs.ts';
+import { givenNameOf } from '#runtime/run/run-version.ts';
+import { isSameVersion } from '#runtime/run/version.ts';
+import { hasSameContents } from '#runtime/share/compare-runs.ts';
 import type { RunExport } from '#runtime/share/exported-run.ts';
-import { duplicatesIn, givenNameOf, placeRun, type Placement } from '#runtime/share/place-run.ts';
+import {
+  placeRun,
+  reclaimNames,
+  type GivenRun,
+  type RunPlacement,
+} from '#runtime/share/place-run.ts';
+import { changeOf } from '#runtime/share/run-change.ts';
 import { describeStored } from '#runtime/share/stored-export.ts';
-import type { NameChange } from '#protocol/shared-run.ts';
-
-export interface GivenRun extends ComparedRun {
-  readonly contents: RunExport;
-}
-
-/** Completes a file's run. A file without an identity gets one, but no date. */
-export function givenRun(contents: RunExport, newRunId: () => string): GivenRun {
-  const { name = '', version } = contents;
-  return { name, contents, version: version ?? { id: name ? derivedId(contents) : newRunId() } };
-}
-
-function comparedRun(listed: ListedRun, contents?: ComparedRun['contents']): ComparedRun {
-  const id = listed.lineage ?? (typeof contents === 'object' ? derivedId(contents) : '');
-  return { name: listed.name, version: versionOf(listed, id), contents, listed };
-}
+import type { RunChange } from '#protocol/shared-run.ts';
 
 /** Mutable. Serves one opening of a file, and reads each stored run at most once. */
 export class RunPlacer {
   readonly #library: RunLibrary;
-  readonly #runs: Map<string, ComparedRun>;
-  readonly #outdated: readonly string[];
+  readonly #before: readonly ArrangedRun[];
+  #runs: readonly ArrangedRun[];
+  /** By stored run. Undefined for a run that no file can equal. */
+  readonly #contents: Map<string, RunExport | undefined>;
+  readonly #placed = new Map<GivenRun, string>();
 
   /** @param outdated the runs of which storage has only an earlier state */
-  constructor(library: RunLibrary, listed: readonly ListedRun[], outdated: readonly string[]) {
+  constructor(library: RunLibrary, runs: readonly ArrangedRun[], outdated: readonly string[]) {
     this.#library = library;
-    this.#runs = new Map(listed.map((run) => [run.id, comparedRun(run)]));
-    this.#outdated = outdated;
+    this.#runs = this.#before = runs;
+    this.#contents = new Map(outdated.map((id) => [id, undefined]));
   }
 
-  /** The stored runs, including those that have been placed. */
-  get runs(): readonly ComparedRun[] {
-    return [...this.#runs.values()];
-  }
-
-  async #read(isWanted: (run: ComparedRun) => boolean): Promise<readonly ComparedRun[]> {
-    for (const [id, run] of this.#runs) {
-      if (!run.listed || run.contents || this.#outdated.includes(id) || !isWanted(run)) continue;
+  async contentsOf({ id, name }: ArrangedRun): Promise<RunExport | undefined> {
+    if (!this.#contents.has(id)) {
       const found = await this.#library.peek(id).catch(() => undefined);
-      const stored = found?.type === 'run' ? found.run : undefined;
       // The commands of a run that started from an earlier run's disks do not describe it.
-      if (stored?.origin !== undefined) continue;
-      const contents = stored ? describeStored(stored, run.name) : 'unreadable';
-      this.#runs.set(id, comparedRun(run.listed, contents));
+      const isWhole = found?.type === 'run' && found.run.origin === undefined;
+      this.#contents.set(id, isWhole ? describeStored(found.run, name) : undefined);
     }
-    return this.runs;
+    return this.#contents.get(id);
   }
 
-  /** @param file all runs of the file that `run` comes from */
-  async place(run: GivenRun, file?: readonly GivenRun[]): Promise<Placement<ComparedRun>> {
+  async place(run: GivenRun): Promise<RunPlacement> {
     const { seed } = run.contents.spec;
-    const stored = await this.#read(
-      (each) =>
-        // Earlier releases did not list the seed.
-        (each.listed?.details?.seed ?? seed) === seed &&
-        (['', each.name].includes(run.name) ||
-          ['', run.version.id].includes(each.version.id) ||
-          givenNameOf(each) === givenNameOf(run)),
-    );
-    return placeRun<ComparedRun>(stored, run, compareRuns, file);
+    const equal: ArrangedRun[] = [];
+    for (const each of this.#runs) {
+      const isRelated =
+        ['', givenNameOf(each)].includes(givenNameOf(run)) ||
+        each.version.id === run.version.id ||
+        isSameVersion(each.version, run.version);
+      // Earlier releases did not list the seed.
+      const mayEqual = isRelated && (each.details?.seed ?? seed) === seed;
+      const contents = mayEqual ? await this.contentsOf(each) : undefined;
+      if (contents && hasSameContents(run.contents, contents, each)) equal.push(each);
+    }
+    return placeRun(this.#runs, run, equal);
   }
 
-  /**
-   * Writes a placement's names. A run is added before that, so that a refused write never leaves a
-   * name without a run. If the tab closes in between, {@link settle} finishes the work.
-   * @param id the added run or the twin
-   * @param added the contents of a run that has just been stored, with its name
-   */
-  async commit(
-    id: string,
-    { naming, displaced }: Placement<ComparedRun>,
-    added?: RunExport,
-  ): Promise<void> {
-    const names = new Map<string, Naming>();
-    const isComplete = added !== undefined && !naming?.givenName && !naming?.isSuperseded;
-    if (naming !== undefined && !isComplete) names.set(id, naming);
-    if (displaced?.run.listed !== undefined) names.set(displaced.run.listed.id, displaced.naming);
-    if (names.size > 0) await this.#library.setNames(names);
-    for (const each of new Set([id, ...names.keys()])) {
-      const listed = await this.#library.find(each);
-      const contents = each === id && added ? added : this.#runs.get(each)?.contents;
-      if (listed) this.#runs.set(each, comparedRun(listed, contents));
-    }
+  /** @param id the twin, or the run that has been added with its naming */
+  async commit(run: GivenRun, id: string, { twin, naming }: RunPlacement): Promise<void> {
+    if (twin === undefined) this.#contents.set(id, run.contents);
+    else if (naming !== undefined) await this.#library.setNames(new Map([[id, naming]]));
+    this.#placed.set(run, id);
+    const row = twin && !naming ? undefined : await this.#library.find(id);
+    if (row) this.#runs = arrangeRuns([row, ...this.#runs.filter((each) => each.id !== id)]);
   }
 
-  /** Renames the runs that share a name, as those of earlier releases or of two tabs can. */
-  async settle(): Promise<readonly NameChange[]> {
-    const names = [...this.#runs.values()].map(({ name }) => name);
-    const isShared = ({ name }: ComparedRun): boolean =>
-      name !== '' && names.indexOf(name) !== names.lastIndexOf(name);
-    // No stored run may disappear as the twin of another.
-    const compare = (a: ComparedRun, b: ComparedRun) => {
-      const relation = compareRuns(a, b);
-      return relation === 'equal' || relation === 'unreadable' ? 'different' : relation;
-    };
-    const duplicates = duplicatesIn((await this.#read(isShared)).toReversed(), compare);
-    const waiting = new Set(duplicates);
-    const changes: NameChange[] = [];
-    for (const run of duplicates) {
-      const others = [...this.#runs.values()].filter((each) => !waiting.has(each));
-      const placement = placeRun(others, run, compare);
-      if (run.listed !== undefined) await this.commit(run.listed.id, placement);
-      if (placement.change !== undefined) changes.push(placement.change);
-    }
-    return changes;
+  /** Returns the ID that a file's run has in this browser. */
+  identityOf(run: GivenRun): string {
+    const id = this.#placed.get(run);
+    return (this.#runs.find((each) => each.id === id) ?? run).version.id;
+  }
+
+  /** Settles the names, and returns the effects of the file. @see reclaimNames */
+  async finish(
+    isReplaced: Parameters<typeof reclaimNames>[2] = () => false,
+  ): Promise<readonly RunChange[]> {
+    const names = reclaimNames(this.#before, this.#runs, isReplaced);
+    // On a full disk, the runs keep their numbered names.
+    if (names.size > 0) await this.#library.setNames(names).catch(() => undefined);
+    this.#runs = await this.#library.list().catch(() => this.#runs);
+    const changes = [...this.#placed].flatMap(([run, id]) => {
+      const placed = this.#runs.find((each) => each.id === id);
+      return (placed && changeOf(run, placed, this.#before, this.#runs)) ?? [];
+    });
+    // A file can have both separate edits.
+    return [...new Map(changes.map((each) => [`${each.name}\n${each.other}`, each])).values()];
+  }
+
+  /** Returns the version that has just taken the place of a run. */
+  successorOf(id: string | undefined): string | undefined {
+    const standingIn = (runs: readonly ArrangedRun[]) =>
+      runs.find((run) => run.id === id)?.standing;
+    return standingIn(this.#before) ? undefined : standingIn(this.#runs)?.current.id;
   }
 }

@@ -16,6 +16,7 @@ import { NodeRuntime } from '#runtime/workers/node-runtime.ts';
 import type { Bytes } from '#base/bytes.ts';
 import { ETCD_KIND } from '#sim/hosts/etcd-members.ts';
 import { SLICE_MILLIS } from '#runtime/playback/playback.ts';
+import { SerialQueue } from '#runtime/playback/serial-queue.ts';
 import { SHELL } from '#runtime/terminal/shell.ts';
 import { FIRST_RUN } from '#protocol/saved-runs.ts';
 import { PROGRAMS } from '#sim/traffic/programs.ts';
@@ -82,6 +83,11 @@ export class FakeStorage extends FakeRecords {
   readonly frozen = new Set<TestTab>();
   /** Serves as the date, and for the IDs of runs. */
   counter = 0;
+  /** Added to the date, in ms. */
+  clockError = 0;
+  /** Keeps the IDs of several browsers apart. */
+  idPrefix = '';
+  readonly #exclusive = new SerialQueue();
 
   /** Returns the storage that a new tab would see if all tabs closed now. */
   copy(): FakeStorage {
@@ -131,6 +137,10 @@ export class FakeStorage extends FakeRecords {
       openList: refuse ?? (async () => this.list),
       openRun: refuse ?? openRun,
       peekRun: refuse ?? (async (id) => recordsOf(id, () => undefined)),
+      exclusively: (task) =>
+        new Promise((resolve, reject) => {
+          void this.#exclusive.take(() => Promise.race([task().then(resolve, reject), tab.closed]));
+        }),
       openRuns: async () => new Set([...this.locks.keys()].filter(isOpen)),
     };
   }
@@ -209,6 +219,8 @@ export class TestTab {
   readonly #timers: Timer[] = [];
   #wall = 0;
   #closed = false;
+  #onClosed = (): void => undefined;
+  readonly closed = new Promise<void>((resolve) => (this.#onClosed = resolve));
 
   constructor(storage: FakeStorage, options: TabOptions = {}) {
     const { refuses, readingMicros = 0, sliceMillis = SLICE_MILLIS } = options;
@@ -231,9 +243,9 @@ export class TestTab {
       shell: () => SHELL,
       loadCommands: () => Promise.resolve(),
       memberKind: ETCD_KIND,
-      date: () => ++storage.counter,
+      date: () => ++storage.counter + storage.clockError,
       storageOf: () => storage.accessFor(this, refuses),
-      newRunId: () => String(++storage.counter),
+      newRunId: () => storage.idPrefix + String(++storage.counter),
       newSeed: () => 7,
     };
   }
@@ -276,6 +288,7 @@ export class TestTab {
   /** Closes the tab abruptly. */
   close(): void {
     this.#closed = true;
+    this.#onClosed();
     for (const [id, tab] of this.#storage.locks) if (tab === this) this.#storage.locks.delete(id);
     for (const worker of this.workers) worker.terminate();
   }

@@ -40,13 +40,15 @@ export interface LockedRecords extends RecordStorage {
 /** The stored runs of one scope. Each method rejects if the browser denies access. */
 export interface RunStorage {
   /** Opens the records that describe the runs. All tabs share them. */
-  openList(): Promise<RecordStorage>;
+  openList(): Promise<RecordStorage & Partial<Pick<LockedRecords, 'close'>>>;
   /** Resolves to undefined if another tab has the run. */
   openRun(id: string): Promise<LockedRecords | undefined>;
   /** Opens a run without its lock, only to read it. */
   peekRun(id: string): Promise<LockedRecords>;
   /** Returns the IDs of the runs that a tab has, including this one. */
   openRuns(): Promise<ReadonlySet<string>>;
+  /** Runs a task once no tab is running another. */
+  exclusively<T>(task: () => Promise<T>): Promise<T>;
 }
 
 export interface WorkerEnvironment extends MembersSetup {

@@ -73,6 +73,20 @@ function persistStorage(): void {
   if ('storage' in navigator) navigator.storage.persist().catch(() => undefined);
 }
 
+/** Returns a function that calls `onChange` in the scope's other tabs. */
+function connectTabs(scope: string, ended: AbortSignal, onChange: () => void): () => void {
+  try {
+    const tabs = new BroadcastChannel(`etcd-playground.changes.${scope}`);
+    tabs.onmessage = onChange;
+    ended.addEventListener('abort', () => tabs.close());
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- A channel has none.
+    return () => ended.aborted || tabs.postMessage(0);
+  } catch {
+    // Firefox refuses the channel if storage is blocked, and tabs then share nothing.
+    return () => undefined;
+  }
+}
+
 /** Ties a query worker's lifetime to the playground that started it. */
 function until<A extends readonly unknown[], T extends { readonly end: () => void }>(
   ended: AbortSignal,
@@ -208,13 +222,14 @@ export function showPlayground(place: HTMLElement): void {
   const secret = parameters.get('clients');
   const clientPort = secret === null ? undefined : (clientPortOf(parameters) ?? DEFAULT_HOST_PORT);
   const scope = parameters.get('scope') ?? '';
-  const playground = createPlayground({
+  const playground: Playground = createPlayground({
     clientPort,
     controller,
     storage: localPreferences(),
     scope,
     deleteSiteData: scope === '' ? deleteSiteData : deleteLessonFiles,
     persistStorage,
+    tellOtherTabs: connectTabs(scope, signal, () => playground.plans.invalidate()),
     languages: navigator.languages,
     prefersDark: PREFERS_DARK.matches,
     checkSketch: until(signal, startSketchCheck),

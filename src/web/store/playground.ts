@@ -17,7 +17,7 @@ import type {
 } from '#web/store/actions/action-context.ts';
 import { simulatedSource } from '#web/store/actions/data-actions.ts';
 import { noteActionInTakeover } from '#web/store/actions/takeover-actions.ts';
-import { createPlanStorage, type PlanStorage } from '#web/store/plans/plan-storage.ts';
+import { createPlanStore, type PlanStore } from '#web/store/plans/plan-store.ts';
 import { readProgress } from '#web/store/saved/course-progress.ts';
 import { readPreferences } from '#web/store/saved/preferences.ts';
 import { syncWithStorage } from '#web/store/saved/sync.ts';
@@ -36,7 +36,7 @@ export interface Playground {
   readonly actions: Actions;
   readonly queries: RunQueries & ClipControls;
   readonly lessons: LessonFiles;
-  readonly plans: PlanStorage;
+  readonly plans: PlanStore;
   /** Data source for the data views. */
   readonly source: DataSource;
   /** Shows what another tab has stored. */
@@ -76,7 +76,7 @@ function createTools(given: PageEnvironment): ActionContext {
     env,
     store,
     clock: createVirtualClock(),
-    plans: createPlanStorage(env.storage, env.scope),
+    plans: createPlanStore(env),
     send,
     exclusively,
     click: (line) => {
@@ -100,7 +100,7 @@ function createTools(given: PageEnvironment): ActionContext {
 export function createPlayground(env: PageEnvironment): Playground {
   const tools = createTools(env);
   const { store, clock, plans } = tools;
-  const readShared = syncWithStorage(store, env.storage);
+  const readStorage = syncWithStorage(store, env.storage);
   followRelated(tools);
   return {
     store,
@@ -110,9 +110,6 @@ export function createPlayground(env: PageEnvironment): Playground {
     lessons: tools.env.lessons,
     source: simulatedSource(tools.env.controller),
     plans,
-    readStorage: () => {
-      readShared();
-      plans.refresh();
-    },
+    readStorage,
   };
 }

@@ -277,8 +277,8 @@ export const hints: SearchHints = {
   'guide/share-and-embed#back-up-or-move-your-runs': {
     keywords: '备份或迁移运行，换电脑，换浏览器，批量导出运行',
   },
-  'guide/share-and-embed#when-two-runs-have-the-same-name': {
-    keywords: '运行重名，同名运行，名称冲突',
+  'guide/share-and-embed#versions-of-a-run': {
+    keywords: '运行的版本，历史版本，恢复版本，两台电脑都修改过，运行重名，名称冲突',
   },
   'guide/share-and-embed#share-a-link': { keywords: '分享链接，复制网址，发给同学' },
   'guide/share-and-embed#hand-out-a-run-without-its-answer': {

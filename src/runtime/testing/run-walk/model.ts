@@ -21,12 +21,12 @@ export interface Run {
   readonly isOwn: boolean;
   /** Whether the user has given it a name or a key, or opened it from one of the walk's files. */
   hasWork: boolean;
-  /** The same for all versions of a run. */
-  origin: unknown;
-  /** Orders the edits of all runs. */
-  editedAt: number;
-  /** The name that it has lost to a later version, until it is edited. */
-  lostName?: string | undefined;
+  /** The name that the user gave this version. `name` is dated unless it is the current one. */
+  givenName: string;
+  /** The same for all versions of a run. Undefined until it gets a name. */
+  origin: symbol | undefined;
+  /** The edits that it has come from, which are numbered in the order of all runs' edits. */
+  edits: readonly number[];
 }
 
 export const blankRun = (isOwn: boolean, isReal = false): Run => ({
@@ -36,11 +36,22 @@ export const blankRun = (isOwn: boolean, isReal = false): Run => ({
   isReal,
   isOwn,
   hasWork: false,
-  origin: Symbol('run'),
-  editedAt: 0,
+  givenName: '',
+  origin: undefined,
+  edits: [],
 });
 
-/** Stands for the date in the name of an earlier version. */
+export const unnamedCopy = (run: Run): Run => ({
+  ...run,
+  name: '',
+  givenName: '',
+  origin: undefined,
+});
+
+const includes = (a: Run, b: Run): boolean => b.edits.every((edit) => a.edits.includes(edit));
+const lastEditOf = ({ edits }: Run): number => Math.max(0, ...edits);
+
+/** Stands for the date in the name of a version that is not the current one. */
 export const DATED = ' (dated)';
 export const withoutDate = (name: string): string => name.replace(/ \(.*/, DATED);
 
@@ -73,15 +84,10 @@ const wholeText = ({ name, branches }: WholeRun): string =>
 export const runText = ({ name, branches }: Run): string =>
   wholeText({ name, branches: branches.map(({ keys }) => keys) });
 
-const givenName = ({ name, lostName }: Run): string => lostName ?? name;
-
 /** A file also matches a run that has got a name, or a different one, since. */
 export const isSameAsFile = (run: Run, saved: Run): boolean =>
   runText({ ...inFile(run), name: saved.name }) === runText(saved) &&
-  (saved.name === '' ||
-    run.name === saved.name ||
-    givenName(run) === givenName(saved) ||
-    (run.name !== '' && run.origin === saved.origin));
+  (saved.name === '' || run.origin === saved.origin);
 
 /** An unchanged copy, and real keys without a name, may disappear whenever no tab shows them. */
 const isFleeting = ({ hasWork, isReal, name }: Run): boolean => !hasWork || (isReal && name === '');
@@ -99,7 +105,35 @@ export class Model {
   }
 
   get named(): readonly Run[] {
-    return this.#runs.filter(({ name }) => name !== '');
+    return this.#runs.filter((run) => run.name !== '' && !this.#isEarlier(run));
+  }
+
+  #versionsOf(run: Run): readonly Run[] {
+    return this.#runs.filter((each) => each.origin !== undefined && each.origin === run.origin);
+  }
+
+  #isEarlier(run: Run): boolean {
+    return this.#versionsOf(run).some((other) => includes(other, run) && !includes(run, other));
+  }
+
+  /** Returns the versions that no other continues, from the current one. */
+  #headsOf(run: Run): readonly Run[] {
+    const heads = this.#versionsOf(run).filter((each) => !this.#isEarlier(each));
+    return heads.toSorted((a, b) => lastEditOf(b) - lastEditOf(a));
+  }
+
+  #arrange(): void {
+    for (const run of this.#runs) {
+      const isCurrent = (this.#headsOf(run)[0] ?? run) === run;
+      run.name = run.givenName && run.givenName + (isCurrent ? '' : DATED);
+    }
+  }
+
+  /** Makes the remaining separate edit, if there is one, the continuation of a run that leaves. */
+  #passOn(run: Run): boolean {
+    const heir = this.#isEarlier(run) ? undefined : this.#headsOf(run).find((each) => each !== run);
+    if (heir !== undefined) heir.edits = [...heir.edits, ...run.edits, ++this.#edits];
+    return heir !== undefined;
   }
 
   add(run: Run): Run {
@@ -114,30 +148,42 @@ export class Model {
   }
 
   edit(run: Run): void {
-    run.editedAt = ++this.#edits;
-    run.lostName = undefined;
+    run.edits = [...run.edits, ++this.#edits];
+    this.#arrange();
   }
 
-  /** Adds a file's run, unless the browser has it already. The last edit gets the name. */
+  /** Any version but the current one becomes a run of its own. */
+  rename(run: Run, name: string): void {
+    const isOther = run.name.endsWith(DATED);
+    if (isOther) this.#passOn(run);
+    if (isOther || run.origin === undefined) run.origin = Symbol(name);
+    run.givenName = name;
+    if (name === '') this.#arrange();
+    else this.edit(this.keep(run));
+  }
+
+  /** Adds a file's run, unless the browser has it already. */
   restore(saved: Run): void {
-    const twin = this.#runs.find((run) => !isFleeting(run) && isSameAsFile(run, saved));
-    const run = twin ?? this.keep({ ...saved });
-    const { name, editedAt } = saved;
-    if (name === '' || name.endsWith(DATED)) return;
-    if (givenName(run) !== name && run.editedAt >= editedAt) return;
-    const holder = this.#runs.find((each) => each !== run && each.name === name);
-    const isLatest = holder === undefined || editedAt > holder.editedAt;
-    if (isLatest)
-      Object.assign(run, { name, lostName: undefined, editedAt: Math.max(editedAt, run.editedAt) });
-    const earlier = isLatest ? holder : twin === undefined && run;
-    if (earlier) Object.assign(earlier, { name: name + DATED, lostName: name });
+    const twins = this.#runs.filter((run) => !isFleeting(run) && isSameAsFile(run, saved));
+    const twin = twins.find((run) => includes(run, saved)) ?? twins[0];
+    if (twin === undefined) this.keep(saved.name === '' ? unnamedCopy(saved) : { ...saved });
+    else if (saved.name !== '' && (!includes(twin, saved) || twin.givenName === ''))
+      Object.assign(twin, { givenName: saved.givenName, edits: [...twin.edits, ...saved.edits] });
+    this.#arrange();
+  }
+
+  delete(run: Run): void {
+    const isAlone = this.#isEarlier(run) || this.#passOn(run);
+    for (const each of new Set([run, ...(isAlone ? [] : this.#versionsOf(run))]))
+      this.deleteAlone(each);
   }
 
   /** A tab or a history entry may still hold real keys that have left the disk. */
-  delete(run: Run): void {
+  deleteAlone(run: Run): void {
     this.#maybeLast.delete(run);
-    if (run.isReal) run.name = '';
+    if (run.isReal) Object.assign(run, unnamedCopy(run));
     else this.#runs = this.#runs.filter((each) => each !== run);
+    this.#arrange();
   }
 
   /** Records that a tab shows a run. */
@@ -158,8 +204,9 @@ export class Model {
     return this.#runs.filter((run) => run.isReal && mayStay(run)).length;
   }
 
-  expectNames(found: readonly string[]): void {
-    const expected = this.named.map(({ name }) => name);
+  /** @param shown this tab's run, which is listed even if it is an earlier version */
+  expectNames(found: readonly string[], shown: Run): void {
+    const expected = [...new Set([shown, ...this.named])].flatMap(({ name }) => name || []);
     expectSame('the listed names', found.map(withoutDate).toSorted(), expected.toSorted());
   }
 

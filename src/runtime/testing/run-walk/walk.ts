@@ -14,6 +14,7 @@ import {
   Model,
   runText,
   screenOf,
+  unnamedCopy,
   withoutDate,
   type Run,
 } from '#runtime/testing/run-walk/model.ts';
@@ -190,7 +191,6 @@ class Walk {
     // The user may have named the run that this file opened before.
     if (what === 'runFile' && (await this.#tab.page.look()).keys.length === 0)
       await this.#recognize();
-    if (what === 'runFile') this.#tab.run.origin = what;
     if (what !== 'newCluster') return;
     this.#model.use(this.#tab.run);
     await this.#checkDisk();
@@ -245,7 +245,7 @@ class Walk {
     await this.#closeOtherTab();
     page.freeze(true);
     this.#tabs.unshift({ page: await page.duplicate(), run, isEmpty: false });
-    frozen.run = { ...run, name: '' };
+    frozen.run = unnamedCopy(run);
     await this.#check();
     await (this.#flip() ? this.put() : this.#delete(undefined));
     page.freeze(false);
@@ -276,10 +276,10 @@ class Walk {
 
   async #name(): Promise<void> {
     const { page, run } = this.#tab;
-    run.name = `Demo ${++this.#serial}`;
-    this.log.push(`call it ${run.name}`);
-    await page.rename(undefined, run.name);
-    this.#model.edit(this.#model.keep(run));
+    const name = `Demo ${++this.#serial}`;
+    this.log.push(`call it ${name}`);
+    await page.rename(undefined, name);
+    this.#model.rename(run, name);
   }
 
   async #clearName(): Promise<void> {
@@ -291,8 +291,7 @@ class Walk {
     if (keysOf(run).length === 0) return;
     this.log.push(`clear ${run.name}`);
     await this.#tab.page.rename(listed?.name, '');
-    run.name = '';
-    this.#model.edit(run);
+    this.#model.rename(run, '');
     await this.#checkList();
   }
 
@@ -322,7 +321,8 @@ class Walk {
   async #deleteUnnamed(): Promise<void> {
     await this.#tab.page.deleteUnnamed();
     for (const run of this.#model.runs)
-      if (run.name === '' && this.#tabs.every((tab) => tab.run !== run)) this.#model.delete(run);
+      if (run.name === '' && this.#tabs.every((tab) => tab.run !== run))
+        this.#model.deleteAlone(run);
     await this.#checkList();
   }
 
@@ -379,8 +379,7 @@ class Walk {
   async #openFile({ download, runs, isBackup }: SavedFile): Promise<void> {
     this.log.push(`open the file of ${runs.map(runText).join('; ')}`);
     await this.#closeOtherTab();
-    for (const saved of runs.toSorted((a, b) => b.editedAt - a.editedAt))
-      this.#model.restore(saved);
+    for (const saved of runs) this.#model.restore(saved);
     const { page } = this.#tab;
     const only = isBackup ? undefined : runs[0];
     for (const between of [this.#choose(['reload', 'newCluster'] as const), undefined]) {
@@ -408,7 +407,7 @@ class Walk {
     if (run.isReal) return;
     await this.put();
     if (isFull(run)) await this.#branch();
-    const before = run.branches;
+    const { branches, edits } = run;
     await this.put('putOnFullDisk');
     const recovery = this.#choose(['name', 'undo', 'reload']);
     this.log.push(`recover by ${recovery}`);
@@ -420,13 +419,11 @@ class Walk {
     await page.reload();
     const { name, keys } = await this.#look();
     // A history entry holds a shared run's changes, which become a run beside the stored one.
-    const changed = isSame(keys, keysOf(run)) ? { ...run, name } : undefined;
-    run.branches = before;
+    const changed = isSame(keys, keysOf(run)) ? (name ? { ...run } : unnamedCopy(run)) : undefined;
+    Object.assign(run, { branches, edits });
     if (changed === undefined) return;
     this.#show(this.#model.keep(changed));
     this.#model.edit(changed);
-    if (name === '' || name.endsWith(DATED)) return;
-    Object.assign(run, { name: name + DATED, lostName: name });
     await this.#checkList();
   }
 
@@ -436,10 +433,7 @@ class Walk {
     const other = this.#tabs[1]?.run;
     const isShown = (run: Run): boolean => run !== other && isSame(screenOf(run), shown);
     const known = [this.#tab.run, ...this.#model.runs].find(isShown);
-    const copy =
-      other?.isOwn === false
-        ? { ...other, name: '', hasWork: false, origin: Symbol('copy') }
-        : undefined;
+    const copy = other?.isOwn === false ? { ...unnamedCopy(other), hasWork: false } : undefined;
     if (known !== undefined && this.#model.runs.includes(known)) return this.#show(known);
     if (copy === undefined || shown.keys.length === 0) this.#show(blankRun(false));
     else this.#show(this.#model.add(copy));
@@ -456,7 +450,7 @@ class Walk {
   }
 
   async #checkList(): Promise<void> {
-    this.#model.expectNames(await this.#tab.page.listNames());
+    this.#model.expectNames(await this.#tab.page.listNames(), this.#tab.run);
   }
 
   async #checkDisk(): Promise<void> {

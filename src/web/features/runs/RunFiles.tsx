@@ -1,8 +1,8 @@
 /** Saves all named runs and lecture plans as one file, and opens run files. */
 
-import { useEffect, useState, type JSX } from 'react';
+import { useState, type JSX } from 'react';
 import { englishRunFiles } from '#i18n/en/run-files.ts';
-import type { NamedRunsFile, RunProgress } from '#protocol/shared-run.ts';
+import { isEditedOnBoth, type NamedRunsFile, type RunProgress } from '#protocol/shared-run.ts';
 import { restoredText } from '#web/features/runs/plan-text.ts';
 import { RunsProgress } from '#web/features/runs/RunsProgress.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -30,14 +30,28 @@ function Problems({ lines }: { readonly lines: readonly string[] }): JSX.Element
   );
 }
 
+interface ChangesProps {
+  readonly lines: readonly string[];
+  readonly tone?: 'warning';
+}
+
+function Changes({ lines, ...look }: ChangesProps): JSX.Element | undefined {
+  if (lines.length === 0) return undefined;
+  return (
+    <Card padding="compact" aria-live="polite" className="run-files-changes" {...look}>
+      {[...new Set(lines)].map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+    </Card>
+  );
+}
+
 interface RunFilesProps {
-  /** Called when files have added runs to the list. */
-  readonly onAdded: () => unknown;
   /** Adding files opens the Runs dialog, so only its controls show the result. */
   readonly showsResult?: boolean;
 }
 
-export function RunFiles({ onAdded, showsResult = false }: RunFilesProps): JSX.Element {
+export function RunFiles({ showsResult = false }: RunFilesProps): JSX.Element {
   const messages = useMessages(englishRunFiles);
   const { files, notices } = useMessages();
   const { exportNamedRuns } = useActions();
@@ -50,9 +64,6 @@ export function RunFiles({ onAdded, showsResult = false }: RunFilesProps): JSX.E
   if (last !== undefined && opened !== undefined && last.after !== opened) setLast(undefined);
   const saving = adding ? undefined : last?.saving;
   const added = showsResult && saving === undefined && !adding ? latest : undefined;
-  useEffect(() => {
-    if (latest !== undefined) onAdded();
-  }, [latest, onAdded]);
   const show = (next: Saving): void => setLast({ saving: next, after: opened });
   const download = (named: NamedRunsFile): void => {
     if (named.count + named.planCount > 0)
@@ -87,11 +98,13 @@ export function RunFiles({ onAdded, showsResult = false }: RunFilesProps): JSX.E
       ),
     );
   };
-  const changes = [
-    ...new Set([
-      ...(added?.changes ?? []).map((change) => notices.text({ type: 'run-named', change })),
-      ...(added?.plans ?? []).map((plan) => restoredText(plan, messages)),
-    ]),
+  const changes = (areSeparate: boolean): readonly string[] => [
+    ...(added?.changes ?? [])
+      .filter((change) => isEditedOnBoth(change) === areSeparate)
+      .map((change) => notices.text({ type: 'run-named', change })),
+    ...(added?.plans ?? [])
+      .filter(({ type }) => (type === 'forked') === areSeparate)
+      .map((plan) => restoredText(plan, messages)),
   ];
   return (
     <Stack gap={8}>
@@ -115,13 +128,8 @@ export function RunFiles({ onAdded, showsResult = false }: RunFilesProps): JSX.E
       {saving?.type === 'working' && exported && (
         <RunsProgress label={messages.working} progress={exported} />
       )}
-      {changes.length > 0 && (
-        <Card padding="compact" aria-live="polite" className="run-files-changes">
-          {changes.map((text) => (
-            <p key={text}>{text}</p>
-          ))}
-        </Card>
-      )}
+      <Changes lines={changes(true)} tone="warning" />
+      <Changes lines={changes(false)} />
       <Problems lines={problems()} />
     </Stack>
   );

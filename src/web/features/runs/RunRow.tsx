@@ -1,13 +1,13 @@
 /** One run in the Runs dialog. */
 
-import { useId, useRef, useState, type JSX } from 'react';
+import { useId, useRef, useState, type JSX, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { englishRunFiles } from '#i18n/en/run-files.ts';
 import { englishRuns } from '#i18n/en/runs.ts';
-import { usesRun } from '#protocol/course/plan.ts';
+import { usesRun, type Plan } from '#protocol/course/plan.ts';
 import { RUN_NAME_MAX, type SavedRun } from '#protocol/saved-runs.ts';
 import { planTitle } from '#web/features/runs/plan-text.ts';
-import { copyNote, runFacts, runNotes, runTitle } from '#web/features/runs/run-text.ts';
+import { RunDescription } from '#web/features/runs/RunDescription.tsx';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { CopyButton } from '#web/shared/components/CopyButton.tsx';
@@ -15,41 +15,8 @@ import { DeleteQuestion } from '#web/shared/components/DeleteQuestion.tsx';
 import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { NameField } from '#web/shared/components/NameField.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
-import { usePlans } from '#web/shared/hooks/use-plans.ts';
 
-function Description({ run }: { readonly run: SavedRun }): JSX.Element {
-  const messages = useMessages(englishRuns);
-  const language = useAppState((state) => state.language);
-  const copy = copyNote(run, messages);
-  return (
-    <>
-      <p>
-        <strong>{runTitle(run, messages, language)}</strong>{' '}
-        {run.openIn !== undefined && (
-          <span className="quiet unbroken">{messages.openIn[run.openIn]}</span>
-        )}
-      </p>
-      <p className="quiet">
-        {runFacts(run, messages, language).map((fact) => (
-          <span key={fact} className="saved-run-fact">
-            {fact}
-          </span>
-        ))}
-      </p>
-      {copy !== undefined && <p className="quiet">{copy}</p>}
-      {run.details?.lastAction !== undefined && (
-        <p className="quiet saved-run-action">
-          {messages.lastAction} <code>{run.details.lastAction}</code>
-        </p>
-      )}
-      {runNotes(run, messages).map((note) => (
-        <p key={note} className="saved-run-note">
-          {note}
-        </p>
-      ))}
-    </>
-  );
-}
+const TONES = { earlier: 'muted', separate: 'warning' } as const;
 
 /** Offers the link of the open example or lesson, which a name could not save. */
 function LessonLinkOffer(): JSX.Element {
@@ -70,17 +37,48 @@ function LessonLinkOffer(): JSX.Element {
 
 interface RunRowProps {
   readonly run: SavedRun;
-  /** Why the latest change to this run failed. */
-  readonly problem: string | undefined;
-  readonly onRename: (name: string) => void;
-  readonly onDelete: (row: HTMLElement | null) => void;
+  readonly plans: readonly Plan[];
+  /** Whether a separate edit would take the run's place if it were deleted. */
+  readonly hasSuccessor?: boolean;
+  /** The result of the latest change to this run or its earlier versions. */
+  readonly result?: ReactNode;
+  /** Undefined for a version under its run's row. */
+  readonly onRename?: (name: string) => void;
+  readonly onDelete: (version: SavedRun, row: HTMLElement | null) => void;
+  readonly onReturn: (version: SavedRun) => void;
 }
 
-export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.Element {
+/** Renders the versions only while they are shown, because a run may have many. */
+function EarlierVersions({ run, plans, onDelete, onReturn }: RunRowProps): JSX.Element | undefined {
+  const messages = useMessages(englishRuns);
+  const [isOpen, setOpen] = useState(false);
+  if (run.earlier === undefined) return undefined;
+  return (
+    <details
+      className="saved-run-versions"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
+      <summary>{messages.versions.count(run.earlier.length)}</summary>
+      {isOpen && (
+        <ul>
+          {run.earlier.map((version) => (
+            <RunRow key={version.id} run={version} {...{ plans, onDelete, onReturn }} />
+          ))}
+        </ul>
+      )}
+    </details>
+  );
+}
+
+export function RunRow(props: RunRowProps): JSX.Element {
+  const { run, plans, result, onRename, onDelete, onReturn } = props;
+  const { standing, earlier } = run;
+  const isOneVersion = standing !== undefined || props.hasSuccessor === true;
   const messages = useMessages(englishRuns);
   const files = useMessages(englishRunFiles);
   const { openSavedRun } = useActions();
-  const users = usePlans().plans.filter((plan) => usesRun(plan, run.name));
+  const users = plans.filter((plan) => standing === undefined && usesRun(plan, run.name));
   const id = useId();
   const row = useRef<HTMLLIElement>(null);
   const deleteButton = useRef<HTMLButtonElement>(null);
@@ -100,30 +98,42 @@ export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.E
   const rename = (name: string): void => {
     if (name === '' && (needsName || users.length > 0)) return setAsking('clear-name');
     if (asking === 'clear-name') setAsking(undefined);
-    onRename(name);
+    onRename?.(name);
   };
   const answer = (agreed: boolean): void => {
     setAsking(undefined);
-    if (agreed && !keepsRun) return onDelete(row.current);
+    if (agreed && !keepsRun) return onDelete(run, row.current);
     if (asking === 'delete') return deleteButton.current?.focus();
     if (agreed) {
       row.current?.focus();
-      return onRename('');
+      return onRename?.('');
     }
     flushSync(() => setFieldKey(fieldKey + 1));
     row.current?.querySelector('input')?.focus();
   };
-  const question = isCurrent ? `${messages.confirm} ${messages.replaced}` : messages.confirm;
+  const question = [
+    isOneVersion ? messages.versions.confirm : messages.confirm,
+    ...(earlier && !isOneVersion ? [messages.versions.deletedToo(earlier.length)] : []),
+    ...(isCurrent ? [messages.replaced] : []),
+  ].join(' ');
+  const returnButton = standing && (
+    <Button actsOnce onClick={() => onReturn(run)}>
+      {messages.versions.use[standing.type]}
+    </Button>
+  );
   const nameQuestion = needsName ? messages.confirmClearName : messages.confirmUnname;
+  const deleteText = isOneVersion ? messages.versions.delete : messages.deleteRun;
   const titles = users.map((plan) => planTitle(plan, files));
   const warning = users.length > 0 ? `${messages.usedBy(titles)} ` : '';
   return (
     <li ref={row} className="saved-run" tabIndex={-1} aria-current={isCurrent}>
       <Stack gap={2} id={id} className="saved-run-text">
-        <Description run={run} />
+        <RunDescription run={run} />
       </Stack>
-      <Row align="end" wrap={run.isUnchangedLesson === true} role="group" aria-labelledby={id}>
-        {run.isUnchangedLesson ? (
+      <Row align="end" wrap={run.isUnchangedLesson === true || !onRename} role="group" aria-labelledby={id}>
+        {!onRename ? (
+ returnButton
+) : run.isUnchangedLesson ? (
           <LessonLinkOffer />
         ) : (
           <NameField
@@ -152,15 +162,18 @@ export function RunRow({ run, problem, onRename, onDelete }: RunRowProps): JSX.E
         <DeleteQuestion
           question={warning + (asking === 'delete' ? question : nameQuestion)}
           cancelText={messages.cancel}
-          confirmText={keepsRun ? messages.unname : messages.deleteRun}
+          confirmText={keepsRun ? messages.unname : deleteText}
           onAnswer={answer}
         />
       )}
-      {problem !== undefined && (
-        <Card padding="compact" tone="danger" role="alert">
-          {problem}
+      {standing && onRename && (
+        <Card padding="compact" gap={8} tone={TONES[standing.type]}>
+          <p>{messages.versions[standing.type](standing.current)}</p>
+          <Row>{returnButton}</Row>
         </Card>
       )}
+      {result}
+      <EarlierVersions {...props} />
     </li>
   );
 }

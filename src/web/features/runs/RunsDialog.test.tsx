@@ -4,11 +4,11 @@ import { createRoot } from 'react-dom/client';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { assertDefined } from '#base/assert.ts';
 import { englishRuns } from '#i18n/en/runs.ts';
+import type { Plan } from '#protocol/course/plan.ts';
 import type { SavedRun } from '#protocol/saved-runs.ts';
 import { RunsDialog } from '#web/features/runs/RunsDialog.tsx';
 import { createFrameTicker } from '#web/shared/hooks/frame-ticker.ts';
 import { PlaygroundContext } from '#web/shared/hooks/playground-context.ts';
-import { editPlan } from '#web/store/plans/plans.ts';
 import { lessonView, testPlayground, update } from '#web/store/testing/test-playground.ts';
 
 vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
@@ -25,9 +25,10 @@ const RUN: SavedRun = {
   isStored: true,
 };
 
-async function showRuns(runs: readonly SavedRun[]) {
+async function showRuns(runs: readonly SavedRun[], plans: readonly Plan[] = []) {
   const playground = testPlayground();
   playground.controller.listRuns = async () => runs;
+  playground.controller.listPlans = async () => plans;
   playground.actions.receive(update());
   const root = createRoot(document.body.appendChild(document.createElement('div')));
   onTestFinished(() => act(() => root.unmount()));
@@ -156,11 +157,10 @@ it.each([
 });
 
 it('names the plans that use a run before deleting it or clearing its name', async () => {
-  const { plans, sent } = await showRuns([RUN]);
-  await act(async () => {
-    editPlan(plans, { name: 'Week 1', scenes: ['run:Staging'] }, () => ({}));
-    editPlan(plans, { name: 'Week 2', scenes: ['quorum'] }, () => ({}));
-  });
+  const { sent } = await showRuns([RUN], [
+    { id: '1', name: 'Week 1', scenes: ['run:Staging'], editedAt: 0 },
+    { id: '2', name: 'Week 2', scenes: ['quorum'], editedAt: 0 },
+  ]);
   const warning = 'This run is used by the lecture plan “Week 1”.';
   await click(englishRuns.delete);
   expect(document.body.textContent).toContain(`${warning} ${englishRuns.confirm}`);
@@ -170,4 +170,34 @@ it('names the plans that use a run before deleting it or clearing its name', asy
   expect(sent).toEqual([]);
   await click(englishRuns.unname);
   expect(sent).toEqual(['renameRun a ']);
+});
+
+const versionOf = (type: 'earlier' | 'separate', id: string): SavedRun => ({
+  ...RUN,
+  id,
+  name: `Staging (${id})`,
+  standing: { type, current: RUN.name },
+});
+
+it('warns that earlier versions are deleted with their run', async () => {
+  await showRuns([{ ...RUN, earlier: [versionOf('earlier', 'b'), versionOf('earlier', 'c')] }]);
+  expect(rows()).toHaveLength(1);
+  await click('Delete');
+  expect(document.body.textContent).toContain('Its 2 earlier versions will be deleted too.');
+});
+
+it('deletes only one version of a run that has a separate edit', async () => {
+  await showRuns([{ ...RUN, earlier: [versionOf('earlier', 'b')] }, versionOf('separate', 'c')]);
+  await click('Delete');
+  expect(document.body.textContent).toContain(englishRuns.versions.confirm);
+  expect(document.body.textContent).not.toContain('deleted too');
+});
+
+it('says that this tab shows an earlier version, and that a deleted one cannot return', async () => {
+  const own: SavedRun = { ...versionOf('earlier', 'b'), openIn: 'this-tab' };
+  const { controller } = await showRuns([own, { ...RUN, earlier: [own] }]);
+  expect(rows()[0]?.textContent).toContain('This is an earlier version of “Staging”.');
+  controller.returnToVersion = async () => false;
+  await click('Return to this version');
+  expect(document.activeElement?.textContent).toBe(englishRuns.failed.versionGone);
 });

@@ -16,6 +16,7 @@ import { Card } from '#web/shared/components/Card.tsx';
 import { focusNeighbor } from '#web/shared/components/DeleteQuestion.tsx';
 import { Dialog } from '#web/shared/components/Dialog.tsx';
 import { useActions, useAppState, useMessages } from '#web/shared/hooks/playground-context.ts';
+import { usePlans } from '#web/shared/hooks/use-plans.ts';
 import '#web/features/runs/runs.css';
 
 /** Rows that are rendered at a time, because hundreds would slow down opening and filtering. */
@@ -28,17 +29,20 @@ interface Outcome {
   readonly key?: string;
   readonly text: string;
   readonly hasFailed?: boolean;
+  /** The ID of a version that has become the current one. Its row shows the text. */
+  readonly returnedTo?: string;
 }
 
-/** The control that caused the problem is gone, and the list may be scrolled far down. */
+/** The control that was used is gone, and the list may be scrolled far down. */
 const takeFocus = (element: HTMLElement | null): void => element?.focus();
 
 export function RunsDialog(): JSX.Element {
   const { header } = useMessages();
   const messages = useMessages(englishRuns);
   const language = useAppState((state) => state.language);
-  const { renameRun, deleteRun, deleteUnnamedRuns } = useActions();
+  const { renameRun, deleteRun, deleteUnnamedRuns, returnToVersion } = useActions();
   const { runs, hasFailed, refresh } = useSavedRuns();
+  const plans = usePlans() ?? [];
   const filter = useRunFilter(runs);
   const list = useRef<HTMLUListElement>(null);
   const [shownMax, setShownMax] = useState(PORTION);
@@ -46,7 +50,7 @@ export function RunsDialog(): JSX.Element {
   const problem = outcome?.hasFailed === true ? outcome : undefined;
   const report = (change: Promise<Outcome>, failure: Outcome): void => {
     setOutcome(undefined);
-    void change.then(setOutcome, () => setOutcome({ ...failure, hasFailed: true })).then(refresh);
+    void change.then(setOutcome, () => setOutcome({ ...failure, hasFailed: true }));
   };
   const rename = (run: SavedRun, name: string): void => {
     filter.keep(run);
@@ -60,14 +64,43 @@ export function RunsDialog(): JSX.Element {
       { key: keyOf(run), text: messages.failed.rename },
     );
   };
-  const remove = (run: SavedRun, row: HTMLElement | null): void => {
+  /** @param run the listed run, which is `version` or has it as an earlier one */
+  const remove = (run: SavedRun, version: SavedRun, row: HTMLElement | null): void => {
     // The focused button is about to disappear, and so is its row unless it is this tab's.
-    if (run.openIn === 'this-tab') row?.focus();
+    if (version !== run) row?.parentElement?.closest('li')?.focus();
+    else if (run.openIn === 'this-tab') row?.focus();
     else if (filter.matches.length === 1) list.current?.focus();
     else focusNeighbor(row);
+    const text = messages.deleted(runTitle(version, messages, language));
     report(
-      deleteRun(run.id).then(() => ({ text: messages.deleted(runTitle(run, messages, language)) })),
+      deleteRun(version.id).then(() => ({ text })),
       { key: keyOf(run), text: messages.failed.delete },
+    );
+  };
+  const returnTo = (run: SavedRun, version: SavedRun): void => {
+    filter.keep(run);
+    filter.keep(version);
+    report(
+      returnToVersion(version.id).then((isStored) =>
+        isStored
+          ? { text: messages.versions.returned, returnedTo: version.id }
+          : { text: messages.failed.versionGone, hasFailed: true },
+      ),
+      { key: keyOf(run), text: messages.failed.return },
+    );
+  };
+  const resultOf = (run: SavedRun): JSX.Element | undefined => {
+    if (problem?.key === keyOf(run))
+      return (
+        <Card padding="compact" tone="danger" role="alert">
+          {problem.text}
+        </Card>
+      );
+    if (outcome?.returnedTo !== run.id || run.standing !== undefined) return undefined;
+    return (
+      <Card ref={takeFocus} padding="compact" tabIndex={-1}>
+        {outcome.text}
+      </Card>
     );
   };
   const removeUnnamed = (ids: readonly string[]): void => {
@@ -79,12 +112,12 @@ export function RunsDialog(): JSX.Element {
   };
   const showMore = (): void => {
     flushSync(() => setShownMax(shownMax + PORTION));
-    list.current?.querySelectorAll('li')[shownMax]?.focus();
+    list.current?.querySelectorAll<HTMLElement>(':scope > li')[shownMax]?.focus();
   };
   return (
     <Dialog title={header.runs} isTall={runs !== undefined && runs.length > SHORT_LIST_MAX}>
       <p>{messages.retention}</p>
-      <RunFiles onAdded={refresh} showsResult />
+      <RunFiles showsResult />
       {hasFailed && (
         <Card padding="compact" tone="danger" role="alert">
           {messages.failed.list}{' '}
@@ -118,9 +151,12 @@ export function RunsDialog(): JSX.Element {
           <RunRow
             key={keyOf(run)}
             run={run}
-            problem={problem?.key === keyOf(run) ? problem.text : undefined}
+            plans={plans}
+            hasSuccessor={runs?.some(({ standing }) => standing?.type === 'separate' && standing.current === run.name) === true}
+            result={resultOf(run)}
             onRename={(name) => rename(run, name)}
-            onDelete={(row) => remove(run, row)}
+            onDelete={(version, row) => remove(run, version, row)}
+            onReturn={(version) => returnTo(run, version)}
           />
         ))}
       </ul>
@@ -133,7 +169,7 @@ export function RunsDialog(): JSX.Element {
         </p>
       )}
       <p className="visually-hidden" role="status">
-        {problem === undefined && outcome?.text}
+        {problem === undefined && outcome?.returnedTo === undefined && outcome?.text}
       </p>
     </Dialog>
   );

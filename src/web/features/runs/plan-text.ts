@@ -6,12 +6,13 @@ import { dateText } from '#protocol/date-text.ts';
 
 type Messages = typeof englishRunFiles;
 
-export const planTitle = ({ name, editedAt }: Plan, { plans }: Messages): string =>
-  name || plans.unnamed(dateText(editedAt));
+export function planTitle({ name, editedAt, isSeparate }: Plan, { plans }: Messages): string {
+  if (name === '') return plans.unnamed(dateText(editedAt));
+  return isSeparate ? `${name} (${dateText(editedAt)})` : name;
+}
 
 export function restoredText(restored: RestoredPlan, messages: Messages): string {
   const title = planTitle(restored.plan, messages);
-  if (restored.type === 'followed') return messages.plans.followed(title, ...restored.rename);
   return restored.type === 'forked'
     ? messages.plans.forked(title, planTitle(restored.copy, messages))
     : messages.plans[restored.type](title);

@@ -1,9 +1,10 @@
 /** Keeps the list of stored runs up to date. */
 
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import type { SavedRun } from '#protocol/saved-runs.ts';
 import { inListOrder } from '#web/features/runs/run-order.ts';
-import { useActions, useAppState } from '#web/shared/hooks/playground-context.ts';
+import { useActions, useAppState, usePage } from '#web/shared/hooks/playground-context.ts';
 
 interface Listing {
   /** The last list that could be read. */
@@ -14,6 +15,7 @@ interface Listing {
 export function useSavedRuns(): Listing & { readonly refresh: () => Promise<void> } {
   const { listRuns } = useActions();
   const generation = useAppState(({ frame }) => frame?.run.generation);
+  const changes = useStore(usePage().playground.plans.store, (state) => state.changes);
   const [listing, setListing] = useState<Listing>({ runs: undefined, hasFailed: false });
   const lastRequest = useRef(0);
   const lastShown = useRef(0);
@@ -31,9 +33,9 @@ export function useSavedRuns(): Listing & { readonly refresh: () => Promise<void
     if (generation === undefined) return undefined;
     const onFocus = (): void => void refresh();
     onFocus();
-    // Another tab may have changed the runs in the meantime.
+    // Another tab may have opened or edited a run in the meantime.
     window.addEventListener('focus', onFocus);
     return () => window.removeEventListener('focus', onFocus);
-  }, [refresh, generation]);
+  }, [refresh, generation, changes]);
   return { ...listing, refresh };
 }

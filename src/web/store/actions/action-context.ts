@@ -7,22 +7,20 @@ import type { StateSketch } from '#analysis/reachability/state-sketch.ts';
 import type { ReplayedResult } from '#analysis/reachability/check.ts';
 import type { StoreApi } from 'zustand/vanilla';
 import type { Attach } from '#protocol/remote.ts';
-import type { SimController } from '#protocol/controller.ts';
 import type { DecisionPointResult, DecisionPointInput } from '#protocol/explain/decision-point.ts';
 import type { SnapshotImportResult } from '#protocol/data/snapshot.ts';
 import type { CallQueue } from '#web/store/call-queue.ts';
-import type { Preferences, PreferenceStorage } from '#web/store/saved/preferences.ts';
-import type { PlanStorage } from '#web/store/plans/plan-storage.ts';
+import type { Preferences } from '#web/store/saved/preferences.ts';
+import type { PlanEnvironment, PlanStore } from '#web/store/plans/plan-store.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { VirtualClock } from '#web/store/virtual-clock.ts';
 
 /** Browser services used by the page, abstracted so that tests can run without a browser. */
-export interface PageEnvironment {
+export interface PageEnvironment extends PlanEnvironment {
   /** Navigates to a remote cluster's page. Undefined if there is no server to proxy requests. */
   readonly attach?: Attach | undefined;
   /** The host port of the first member; undefined if no server opens client ports for this page. */
   readonly clientPort?: number | undefined;
-  readonly controller: SimController;
   /**
    * Checks a client history for linearizability. Calling `end` cancels the check, and `answer` then
    * never settles.
@@ -57,13 +55,8 @@ export interface PageEnvironment {
     run: DecisionPointInput,
     onProgress: (part: number) => void,
   ) => { readonly answer: Promise<DecisionPointResult>; readonly end: () => void };
-  readonly storage: PreferenceStorage | undefined;
-  /** The value of `?scope=`. Each scope has its own runs and plans. */
-  readonly scope?: string | undefined;
   /** Deletes the offline copy of the site and the samples of real clusters. */
   readonly deleteSiteData?: (() => Promise<void>) | undefined;
-  /** Asks the browser not to clear the site's data when it needs room. */
-  readonly persistStorage?: (() => void) | undefined;
   readonly languages: readonly string[];
   readonly prefersDark: boolean;
   readonly lessons: LessonFiles;
@@ -101,7 +94,7 @@ export interface ActionContext {
   readonly env: PageEnvironment;
   readonly store: StoreApi<PlaygroundState>;
   readonly clock: VirtualClock;
-  readonly plans: PlanStorage;
+  readonly plans: PlanStore;
   /** Awaits a call in the background and shows its error if it fails. */
   readonly send: (call: Promise<unknown>) => void;
   readonly exclusively: CallQueue['exclusively'];

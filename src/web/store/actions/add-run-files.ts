@@ -4,7 +4,6 @@ import { decodeLeniently } from '#base/files/encoding.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
 import type { AddedRuns, OnRunProgress } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { withRestoredPlans } from '#web/store/actions/plan-actions.ts';
 
 const HEAD_BYTES = 1024;
 
@@ -31,8 +30,7 @@ export async function addRunFiles(
       .then((may) => (may ? file.arrayBuffer() : undefined))
       .catch(() => undefined);
     const { controller } = tools.env;
-    const read = bytes && (await controller.addRuns(file.name, new Uint8Array(bytes), report));
-    const more = read && (await withRestoredPlans(tools, read));
+    const more = bytes && (await controller.addRuns(file.name, new Uint8Array(bytes), report));
     if (more === undefined) others.push(file);
     else
       runs = {

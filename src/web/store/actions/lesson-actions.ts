@@ -17,7 +17,7 @@ import { placeIn, type Lecture, type LessonPosition } from '#protocol/course/lec
 import type { Notice } from '#protocol/controller.ts';
 import { isRunLesson } from '#protocol/course/run-scene.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
-import type { AddedRuns } from '#protocol/shared-run.ts';
+import { isEditedOnBoth, type AddedRuns } from '#protocol/shared-run.ts';
 import {
   COURSE_LESSONS,
   currentLessonName,
@@ -242,15 +242,16 @@ export function lessonActions(tools: ActionContext) {
       const name = store.getState().lesson?.name;
       const add = async (): Promise<void> => {
         const { addRunFiles } = await import('#web/store/actions/add-run-files.ts');
-        const { runs } = await whileAddingRuns(store, (onProgress) =>
+        const { runs } = await whileAddingRuns(tools, (onProgress) =>
           addRunFiles(tools, [file], onProgress),
         );
-        if (runs !== undefined && runs.added > 0) env.persistStorage?.();
+        if (runs?.added || runs?.plans?.length) env.persistStorage?.();
         const { lesson, lessonOpening, notices } = store.getState();
         const news: Notice[] = (runs?.changes ?? [])
+          .toSorted((a, b) => Number(isEditedOnBoth(b)) - Number(isEditedOnBoth(a)))
           .slice(0, NAME_NOTICES_MAX)
           .map((change) => ({ type: 'run-named', change }));
-        if (runs?.plans?.some(({ type }) => type !== 'followed'))
+        if (runs?.plans?.length)
           news.push({
             type: 'plans-restored',
             isSaved: runs.plans.every(({ type }) => type !== 'unsaved'),

@@ -13,7 +13,6 @@ import { isProgressFile, readProgressFile } from '#web/store/saved/progress-file
 import { diagnosisActions } from '#web/store/actions/diagnosis-actions.ts';
 import { historyActions } from '#web/store/actions/history-actions.ts';
 import { lessonActions } from '#web/store/actions/lesson-actions.ts';
-import { hasPlans, loadPlans, withRestoredPlans } from '#web/store/actions/plan-actions.ts';
 import { deletePreferences, readPreferences, type Theme } from '#web/store/saved/preferences.ts';
 import { isSnapshot, snapshotActions } from '#web/store/actions/snapshot-actions.ts';
 import { toolOf } from '#web/store/navigation/analyze-route.ts';
@@ -25,7 +24,7 @@ import type { Language } from '#i18n/locales.ts';
 const PROGRESS_BYTES_MAX = 1024 * 1024;
 
 export function pageActions(tools: ActionContext) {
-  const { env, store, send, prefer } = tools;
+  const { env, store, send, prefer, plans } = tools;
   const { openHistory, recheckHistory, clearHistory } = historyActions(tools);
   const { openSnapshot, readSnapshot, leaveSnapshot } = snapshotActions(tools);
   const { addToDiagnosis, ...diagnosis } = diagnosisActions(tools);
@@ -64,7 +63,7 @@ export function pageActions(tools: ActionContext) {
   };
   const showAdded = (addedRuns: AddedRuns): void => {
     store.setState({ addedRuns, dialog: 'runs', unopened: undefined });
-    if (addedRuns.added > 0) env.persistStorage?.();
+    if (addedRuns.added > 0 || addedRuns.plans?.length) env.persistStorage?.();
   };
   const openFile = async (file: File): Promise<void> => {
     if (await isSnapshot(file)) return openSnapshot(file);
@@ -92,10 +91,10 @@ export function pageActions(tools: ActionContext) {
         false,
         onProgress,
       );
-    const answer = await whileAddingRuns(store, open, 'runs');
+    const answer = await whileAddingRuns(tools, open, 'runs');
     if (answer.type === 'ok' && answer.isNamed === true) env.persistStorage?.();
     if (answer.type === 'ok') return store.setState({ ...SHOW_RUN, unopened: undefined });
-    if (answer.type === 'runs') return showAdded(await withRestoredPlans(tools, answer.runs));
+    if (answer.type === 'runs') return showAdded(answer.runs);
     if (answer.type === 'lesson')
       return lessonActions(tools).openLessonText(file.name, answer.text);
     const { reason } = answer;
@@ -116,7 +115,7 @@ export function pageActions(tools: ActionContext) {
   const openSeveral = async (files: readonly File[]): Promise<void> => {
     const { addRunFiles } = await import('#web/store/actions/add-run-files.ts');
     const add = (onProgress: OnRunProgress) => addRunFiles(tools, files, onProgress);
-    const { runs, others } = await whileAddingRuns(store, add, 'runs');
+    const { runs, others } = await whileAddingRuns(tools, add, 'runs');
     if (runs === undefined) return diagnose(files);
     const hasLogs = await isDiagnosable(...others);
     if (hasLogs) addToDiagnosis(others);
@@ -213,10 +212,8 @@ export function pageActions(tools: ActionContext) {
       if (dialog !== 'snapshot') leaveSnapshot();
       store.setState({ dialog, loadFailed: false, addedRuns: undefined });
     },
-    exportNamedRuns: async (onProgress?: OnRunProgress) => {
-      const plans = hasPlans(tools) ? (await loadPlans()).readPlans(tools.plans) : [];
-      return env.controller.exportNamedRuns(onProgress, plans);
-    },
+    exportNamedRuns: (onProgress?: OnRunProgress) =>
+      plans.adopt().then(() => env.controller.exportNamedRuns(onProgress)),
     /**
      * Opens the user's files. Of several files, runs are stored and the others are diagnosed
      * together. If a file cannot be opened, shows the reason and keeps the current run.
@@ -264,8 +261,8 @@ export function pageActions(tools: ActionContext) {
       // After the change of state, which is itself stored.
       deletePreferences(env.storage);
       writeProgress(env.storage, NO_PROGRESS);
-      tools.plans.write(null);
-      send(Promise.all([env.controller.deleteStored(), env.deleteSiteData?.()]));
+      plans.forget();
+      send(Promise.all([env.controller.deleteStored().finally(plans.announce), env.deleteSiteData?.()]));
     },
   };
 }

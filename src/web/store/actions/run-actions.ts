@@ -11,7 +11,6 @@ import {
 import { LAYOUT_OPTIONS } from '#protocol/shared-run.ts';
 import type { PlaygroundState } from '#web/store/state.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
-import { renameInPlans } from '#web/store/actions/plan-actions.ts';
 import {
   readView,
   withSharedLayout,
@@ -60,8 +59,7 @@ export function runActions(tools: ActionContext) {
       return view && hasLayout(update, next) ? withSharedLayout(next, view.preferences) : next;
     });
     if (view !== undefined) restoreSharedView(tools, view);
-    for (const notice of update.notices)
-      if (notice.type === 'run-named' && notice.rename) send(renameInPlans(tools, [notice.rename]));
+    if (update.notices.some(({ type }) => type === 'run-named')) tools.plans.announce();
     onUpdate();
   };
   /** The worker would ignore an exception, and the page would silently keep its last frame. */

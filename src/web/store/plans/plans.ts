@@ -1,103 +1,78 @@
-/** Reads and changes the stored plans. Every change starts from the latest write of any tab. */
+/** Reads and edits the stored plans. An edit is shown before the worker has stored it. */
 
-import { fieldsOf } from '#base/serializable.ts';
-import {
-  isPlan,
-  usesRun,
-  withRenamedRuns,
-  type Plan,
-  type PlanImport,
-  type RestoredPlan,
-  type RunRenames,
-} from '#protocol/course/plan.ts';
-import { placePlan, replacing } from '#web/store/plans/place-plan.ts';
-import type { PlanChanges, PlanState, PlanStorage } from '#web/store/plans/plan-storage.ts';
+import type { Plan, PlanContents } from '#protocol/course/plan.ts';
+import type { PlanState, PlanStore } from '#web/store/plans/plan-store.ts';
 
-function parse(text: string | null): Readonly<Record<string, unknown>> {
-  try {
-    return fieldsOf(JSON.parse(text ?? '{}'));
-  } catch {
-    return {};
-  }
+type Edit = PlanState['pending'][number];
+
+/** Returns the plans, from the most recently edited, or undefined until they have been read. */
+export const plansIn = ({ listed, pending }: PlanState): readonly Plan[] | undefined =>
+  listed && pending.reduce((plans, edit) => edit(plans), listed);
+
+export const shownPlans = ({ store }: PlanStore): readonly Plan[] =>
+  plansIn(store.getState()) ?? [];
+
+/** Reads the plans now, and after each later change to them or to the runs. */
+export async function loadPlans(plans: PlanStore): Promise<void> {
+  const { store, env, adopt } = plans;
+  const listed = await adopt()
+    .then(() => env.controller.listPlans())
+    .catch(() => store.getState().listed ?? []);
+  if (store.getState().listed === undefined)
+    store.subscribe(({ changes }, before) => changes !== before.changes && void loadPlans(plans));
+  store.setState({ listed });
 }
 
-/** Includes the records that this version cannot read, so that a write keeps them. */
-const recordsOf = ({ text, unsaved }: PlanState): readonly (readonly [string, unknown])[] =>
-  [...new Map([...Object.entries(parse(text)), ...unsaved])].filter(([, each]) => each);
-
-/** Returns the plans, from the most recently edited. */
-export const plansIn = (state: PlanState): readonly Plan[] =>
-  recordsOf(state)
-    .map(([, record]) => record)
-    .filter(isPlan)
-    .toSorted((a, b) => b.editedAt - a.editedAt);
-
-export const readPlans = (storage: PlanStorage): readonly Plan[] => plansIn(storage.refresh());
-
-/** If the storage refuses the changes, they stay in this tab. */
-function save(storage: PlanStorage, changes: PlanChanges): void {
-  const { text, unsaved: earlier } = storage.refresh();
-  const unsaved = new Map([...earlier, ...changes]);
-  if (unsaved.size === 0) return;
-  const isSaved = storage.write(JSON.stringify(Object.fromEntries(recordsOf({ text, unsaved }))));
-  if (!isSaved) storage.store.setState({ unsaved });
+/** @param edit predicts the result of `call` */
+async function save(
+  { store, env, adopt }: PlanStore,
+  edit: Edit,
+  call: () => Promise<readonly Plan[]>,
+): Promise<void> {
+  store.setState(({ pending }) => ({ pending: [...pending, edit] }));
+  const listed = await adopt()
+    .then(call)
+    .catch(() => {
+      const before = store.getState().listed ?? [];
+      return edit(before).map((plan): Plan =>
+        before.includes(plan) ? plan : { ...plan, isUnsaved: true },
+      );
+    });
+  store.setState(({ pending }) => ({ listed, pending: pending.filter((each) => each !== edit) }));
+  env.tellOtherTabs?.();
 }
 
-export const deletePlan = (storage: PlanStorage, id: string): void =>
-  save(storage, new Map([[id, undefined]]));
+const without = (plans: readonly Plan[], id: string): readonly Plan[] =>
+  plans.filter((plan) => plan.id !== id);
 
-export type PlanContents = Pick<Plan, 'name' | 'scenes'>;
+export const deletePlan = (plans: PlanStore, id: string): void =>
+  void save(
+    plans,
+    (all) => without(all, id),
+    () => plans.env.controller.deletePlan(id),
+  );
 
 /**
- * Stores an edit, and returns the new version. A plan with no name and no scenes is not kept.
+ * Stores an edit, and returns the edited plan. A plan with no name and no scenes is not kept.
  * @param shown the plan on the page. Without the ID of a stored plan, it becomes a new one.
  */
 export function editPlan(
-  storage: PlanStorage,
+  plans: PlanStore,
   shown: PlanContents & { readonly id?: string },
-  edit: (latest: PlanContents) => Partial<PlanContents>,
-  now = Date.now(),
+  change: (latest: PlanContents) => Partial<PlanContents>,
 ): Plan | undefined {
-  const stored = readPlans(storage).find(({ id }) => id === shown.id);
-  const { name, scenes } = { ...(stored ?? shown), ...edit(stored ?? shown) };
+  const stored = shownPlans(plans).find(({ id }) => id === shown.id);
+  const { name, scenes } = stored ?? shown;
+  const changes = { ...(!stored && { name, scenes }), ...change({ name, scenes }) };
   // `crypto.randomUUID` is missing over plain HTTP.
   const id = stored?.id ?? crypto.getRandomValues(new BigUint64Array(1)).toString();
-  // An edit follows the previous one even if a clock is wrong.
-  const editedAt = Math.max(now, (stored?.editedAt ?? 0) + 1);
-  const edited = { ...stored, id, name, scenes, editedAt, replaces: [] };
-  const isEmpty = name === '' && scenes.length === 0;
-  const plan = isEmpty ? undefined : stored ? replacing(edited, stored) : edited;
-  save(storage, new Map([[id, plan]]));
-  return plan;
-}
-
-export function followRenames(storage: PlanStorage, renames: RunRenames): void {
-  const affected = readPlans(storage).filter((plan) => renames.some(([run]) => usesRun(plan, run)));
-  save(storage, new Map(affected.map((plan) => [plan.id, withRenamedRuns(plan, renames)])));
-}
-
-/** Adds a file's plans to the stored ones. */
-export function restorePlans(storage: PlanStorage, file: PlanImport): readonly RestoredPlan[] {
-  const followed = readPlans(storage).flatMap((plan) =>
-    file.renames
-      .filter(([run]) => usesRun(plan, run))
-      .map((rename) => ({ type: 'followed', plan, rename }) as const),
-  );
-  followRenames(storage, file.renames);
-  const stored = new Map(readPlans(storage).map((plan) => [plan.id, plan]));
-  const changes = new Map<string, Plan>();
-  const results = file.plans.map((given) => {
-    const result = placePlan(stored.get(given.id), given, file.runNames);
-    const copies = result.type === 'forked' && !stored.has(result.copy.id) ? [result.copy] : [];
-    for (const plan of [result.plan, ...copies]) {
-      if (JSON.stringify(plan) !== JSON.stringify(stored.get(plan.id))) changes.set(plan.id, plan);
-      stored.set(plan.id, plan);
-    }
-    return result;
-  });
-  save(storage, changes);
-  const { unsaved } = storage.store.getState();
-  return [...followed, ...results].map((each) =>
-    unsaved.has(each.plan.id) ? { ...each, type: 'unsaved' } : each,
-  );
+  const editedAt = Date.now();
+  const edit: Edit = (all) => {
+    const plan = { name, scenes, ...all.find((each) => each.id === id), ...changes, id, editedAt };
+    const isEmpty = plan.name === '' && plan.scenes.length === 0;
+    return isEmpty ? without(all, id) : [plan, ...without(all, id)];
+  };
+  plans.env.persistStorage?.();
+  void save(plans, edit, () => plans.env.controller.editPlan(id, changes));
+  return shownPlans(plans).find((plan) => plan.id === id);
 }

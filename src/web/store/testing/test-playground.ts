@@ -136,6 +136,7 @@ export function testPlayground({
     complete: async () => ({ from: 0, words: [] }),
     dismissNote: async () => undefined,
     fixSharedRun: async () => undefined,
+    listPlans: async () => [],
     setLayout: async () => undefined,
     openCopy: async () => undefined,
     openRun: async () => ({ type: 'ok' }),

@@ -1,14 +1,16 @@
 /** The ready-made lectures, and the planner, in which teachers put together their own. */
 
-import { useRef, type JSX } from 'react';
+import { useRef, type JSX, type RefObject } from 'react';
 import { elementAt } from '#base/assert.ts';
 import { englishLecture } from '#i18n/en/lecture.ts';
 import type { Lecture, Scene } from '#protocol/course/lecture.ts';
+import type { Plan } from '#protocol/course/plan.ts';
 import { Button } from '#web/shared/components/Button.tsx';
 import { Card } from '#web/shared/components/Card.tsx';
 import { Row } from '#web/shared/components/Flex.tsx';
 import { useAppState, useMessages, usePage } from '#web/shared/hooks/playground-context.ts';
 import { useLinkError } from '#web/shared/hooks/use-link-error.ts';
+import { usePlans } from '#web/shared/hooks/use-plans.ts';
 import { formatRoute } from '#web/store/navigation/route.ts';
 import { CopyButton } from '#web/shared/components/CopyButton.tsx';
 import {
@@ -75,11 +77,15 @@ export function ReadyLecture({ lecture }: { readonly lecture: Lecture }): JSX.El
   );
 }
 
-export function Planner(): JSX.Element {
+interface PlanEditorProps {
+  readonly plans: readonly Plan[];
+  readonly card: RefObject<HTMLElement | null>;
+}
+
+function PlanEditor({ plans, card }: PlanEditorProps): JSX.Element {
   const { planner, total } = useMessages(englishLecture);
   const localize = useLocalizeLessonText();
-  const card = useRef<HTMLElement>(null);
-  const plan = useOpenPlan();
+  const plan = useOpenPlan(plans);
   const { lecture, editScenes } = plan;
   const names = lecture.scenes.map(sceneName);
   const focusPicker = (): void =>
@@ -123,10 +129,8 @@ export function Planner(): JSX.Element {
   const unknown = plan.unknown.join(', ').slice(0, QUOTED_MAX);
   const linkError = useLinkError(plan.unknown.length > 0 ? planner.unknown(unknown) : undefined);
   return (
-    <Card ref={card} as="section" padding="normal" aria-label={planner.title}>
-      <h2>{planner.title}</h2>
-      <p>{planner.about}</p>
-      <PlanChooser plan={plan} onLeave={focusPicker} />
+    <>
+      <PlanChooser plans={plans} plan={plan} onLeave={focusPicker} />
       {linkError !== undefined && (
         <Card padding="compact" tone="danger" role="alert" className="lecture-error">
           {linkError}
@@ -149,6 +153,19 @@ export function Planner(): JSX.Element {
             {planner.customize(title ? localize(title)[1] : id)}
           </Button>
         ))}
+    </>
+  );
+}
+
+export function Planner(): JSX.Element {
+  const { planner } = useMessages(englishLecture);
+  const card = useRef<HTMLElement>(null);
+  const plans = usePlans();
+  return (
+    <Card ref={card} as="section" padding="normal" aria-label={planner.title} aria-busy={!plans}>
+      <h2>{planner.title}</h2>
+      <p>{planner.about}</p>
+      {plans ? <PlanEditor plans={plans} card={card} /> : <p className="quiet">{planner.loading}</p>}
     </Card>
   );
 }

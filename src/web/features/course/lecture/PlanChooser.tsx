@@ -3,7 +3,8 @@
 import { useRef, useState, type JSX } from 'react';
 import { englishLecture } from '#i18n/en/lecture.ts';
 import { englishRunFiles } from '#i18n/en/run-files.ts';
-import { PLAN_NAME_MAX } from '#protocol/course/plan.ts';
+import { PLAN_NAME_MAX, type Plan } from '#protocol/course/plan.ts';
+import { dateText } from '#protocol/date-text.ts';
 import type { OpenPlan } from '#web/features/course/lecture/use-open-plan.ts';
 import { planTitle } from '#web/features/runs/plan-text.ts';
 import { Button } from '#web/shared/components/Button.tsx';
@@ -13,27 +14,27 @@ import { Row, Stack } from '#web/shared/components/Flex.tsx';
 import { NameField } from '#web/shared/components/NameField.tsx';
 import { Select } from '#web/shared/components/Select.tsx';
 import { useMessages } from '#web/shared/hooks/playground-context.ts';
-import { usePlans } from '#web/shared/hooks/use-plans.ts';
 
 interface PlanChooserProps {
+  readonly plans: readonly Plan[];
   readonly plan: OpenPlan;
   /** Moves the focus away from a control that is about to disappear. */
   readonly onLeave: () => void;
 }
 
-export function PlanChooser({ plan, onLeave }: PlanChooserProps): JSX.Element | undefined {
+export function PlanChooser({ plans, plan, onLeave }: PlanChooserProps): JSX.Element | undefined {
   const messages = useMessages(englishLecture).planner.kept;
   const files = useMessages(englishRunFiles);
-  const { plans, isUnsaved } = usePlans();
   const { stored, lecture } = plan;
   const deleteButton = useRef<HTMLButtonElement>(null);
   /** The ID of the plan that the question is about. */
   const [asked, setAsked] = useState<string>();
   const isLinked = stored === undefined && lecture.scenes.length > 0;
   if (plans.length === 0 && !isLinked) return undefined;
-  const options = plans.map(
-    (each) => [each.id, messages.option(planTitle(each, files), each.scenes.length)] as const,
-  );
+  const options = plans.map((each) => {
+    const option = messages.option(planTitle(each, files), each.scenes.length);
+    return [each.id, each.isSeparate ? `${option} · ${messages.editedOnBoth}` : option] as const;
+  });
   const answer = (agreed: boolean): void => {
     setAsked(undefined);
     if (!agreed) return deleteButton.current?.focus();
@@ -79,7 +80,12 @@ export function PlanChooser({ plan, onLeave }: PlanChooserProps): JSX.Element | 
           onAnswer={answer}
         />
       )}
-      {isUnsaved && (
+      {stored?.isSeparate && (
+        <Card padding="compact" tone="warning">
+          {messages.separate(dateText(stored.editedAt))}
+        </Card>
+      )}
+      {plans.some(({ isUnsaved }) => isUnsaved) && (
         <Card padding="compact" tone="danger" role="alert">
           {messages.unsaved}
         </Card>

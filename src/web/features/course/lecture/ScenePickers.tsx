@@ -115,10 +115,12 @@ function Runs(plan: PlanProps): JSX.Element | undefined {
   const { runs, hasFailed, refresh } = useSavedRuns();
   const isAdding = useAppState((state) => state.addingRuns !== undefined);
   if (runs === undefined && !hasFailed) return undefined;
-  const names = [...new Set(runs?.map(({ name }) => name))].filter((name) => name !== '');
+  const names = new Set(runs?.map(({ name }) => name));
   const planned = plan.chosen.filter(isRunLesson).map(runNameOf);
-  const missing = planned.filter((name) => !isAdding && !names.includes(name));
-  const all = names.map((name) => ({ title: name, lessons: [lessonNameOfRun(name)] }));
+  const missing = planned.filter((name) => !isAdding && !names.has(name));
+  const all = (runs ?? [])
+    .filter(({ name, standing }) => name !== '' && standing === undefined)
+    .map(({ name }) => ({ title: name, lessons: [lessonNameOfRun(name)] }));
   return (
     <>
       {all.length > 0 && (
@@ -129,7 +131,7 @@ function Runs(plan: PlanProps): JSX.Element | undefined {
         <MissingNotice key={name} name={name} refresh={refresh} />
       ))}
       <p>{planner.takeRuns}</p>
-      <RunFiles onAdded={refresh} />
+      <RunFiles />
     </>
   );
 }

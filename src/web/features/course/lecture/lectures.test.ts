@@ -9,7 +9,6 @@ import {
   testPlayground,
   update,
 } from '#web/store/testing/test-playground.ts';
-import { editPlan, followRenames } from '#web/store/plans/plans.ts';
 import {
   lectureOf,
   nameInLink,
@@ -214,12 +213,15 @@ it.each([
   expect(await opened).toBe(place);
 });
 
-it('follows a run that is renamed while its plan is presented', () => {
-  const playground = testPlayground();
-  const scenes = ['quorum', 'run:Demo'];
-  editPlan(playground.plans, { name: '', scenes }, () => ({}));
-  presentLecture(playground, lectureOf(scenes));
-  followRenames(testPlayground({ stored: playground.stored }).plans, [['Demo', 'Failover']]);
-  playground.readStorage();
-  expect(playground.store.getState().lecture?.id).toBe('quorum.run:Failover');
+it('follows a run that is renamed while its plan is presented', async () => {
+  const playground = testPlayground({ lessons: { text: async () => 'text' } });
+  const { controller, plans, store } = playground;
+  const plan = { id: '1', name: '', scenes: ['quorum', 'run:Demo'], editedAt: 0 };
+  controller.listPlans = async () => [plan];
+  controller.openLesson = () => new Promise(() => undefined);
+  presentLecture(playground, lectureOf(plan.scenes));
+  await vi.waitFor(() => expect(plans.store.getState().listed).toEqual([plan]), PATIENCE);
+  controller.listPlans = async () => [{ ...plan, scenes: ['quorum', 'run:Failover'] }];
+  plans.invalidate();
+  await vi.waitFor(() => expect(store.getState().lecture?.id).toBe('quorum.run:Failover'), PATIENCE);
 });

@@ -13,12 +13,13 @@ import {
   type LessonPosition,
   type Scene,
 } from '#protocol/course/lecture.ts';
+import type { Plan } from '#protocol/course/plan.ts';
 import { currentLessonName } from '#protocol/course/outline.ts';
 import { isRunLesson, runNameOf } from '#protocol/course/run-scene.ts';
 import { lessonsNamed } from '#web/shared/course/course-catalog.ts';
 import { parseMarkup } from '#web/shared/text/markup.ts';
 import { hasLesson } from '#web/store/actions/lesson-actions.ts';
-import { readPlans } from '#web/store/plans/plans.ts';
+import { loadPlans, shownPlans } from '#web/store/plans/plans.ts';
 import type { Playground } from '#web/store/playground.ts';
 import type { Polls } from '#web/store/polls.ts';
 import { loadPolls, savePolls } from '#web/features/course/lecture/lecture-session.ts';
@@ -103,10 +104,11 @@ export function presentLecture(
   savePolls(lecture.id, polls);
   actions.openLesson(name, stepIndex, { isLinked: true });
   let shown = lecture;
-  const plan = readPlans(plans).find(({ scenes }) => lectureIdOf(scenes) === lecture.id);
-  /** Follows runs that are renamed during the lecture. The open scene waits until it is left. */
-  const followRenames = (): void => {
-    const latest = readPlans(plans).find(({ id }) => id === plan?.id);
+  let plan: Plan | undefined;
+  /** Plays the runs that the plan has now, whatever their names. The open scene waits. */
+  const followPlan = (): void => {
+    plan ??= shownPlans(plans).find(({ scenes }) => lectureIdOf(scenes) === lecture.id);
+    const latest = shownPlans(plans).find(({ id }) => id === plan?.id);
     if (latest === undefined || latest.editedAt !== plan?.editedAt) return;
     const { lesson, detour, lessonOpening, polls } = store.getState();
     const open = new Set([(lesson ?? detour?.lesson)?.name, lessonOpening]);
@@ -119,7 +121,9 @@ export function presentLecture(
     store.setState({ lecture: shown });
     savePolls(shown.id, polls);
   };
-  const stopFollowing = plans.store.subscribe(followRenames);
+  followPlan();
+  const stopFollowing = plans.store.subscribe(followPlan);
+  if (lecture.scenes.some(({ lesson }) => isRunLesson(lesson))) void loadPlans(plans);
   const unsubscribe = store.subscribe((state, before) => {
     const hasLeft = state.route !== before.route && state.route.page !== 'playground';
     const isInOtherLesson =
@@ -133,7 +137,7 @@ export function presentLecture(
     if (state.polls !== before.polls) savePolls(shown.id, state.polls);
     if (!hasLesson(state) || hasLeft || isInOtherLesson)
       store.setState({ lecture: undefined, mode: hasLeft ? 'page' : state.mode });
-    else if (state.lesson?.name !== before.lesson?.name) followRenames();
+    else if (state.lesson?.name !== before.lesson?.name) followPlan();
   });
 }
 

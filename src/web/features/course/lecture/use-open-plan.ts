@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import type { Lecture } from '#protocol/course/lecture.ts';
-import type { Plan } from '#protocol/course/plan.ts';
+import type { Plan, PlanContents } from '#protocol/course/plan.ts';
 import {
   lectureIdOf,
   lectureOf,
@@ -12,9 +12,8 @@ import {
 } from '#web/features/course/lecture/lectures.ts';
 import { plannerRoute } from '#web/features/course/lesson-list.ts';
 import { useAppState, usePage } from '#web/shared/hooks/playground-context.ts';
-import { usePlans } from '#web/shared/hooks/use-plans.ts';
 import type { Route } from '#web/store/navigation/route.ts';
-import { deletePlan, editPlan, readPlans, type PlanContents } from '#web/store/plans/plans.ts';
+import { deletePlan, editPlan, shownPlans } from '#web/store/plans/plans.ts';
 
 export interface OpenPlan {
   /** Undefined for a new plan, and for a link's plan until it is edited. */
@@ -45,10 +44,10 @@ const routeTo = (plan: Plan | undefined): Route => ({
   plan: plan?.id,
 });
 
-export function useOpenPlan(): OpenPlan {
+export function useOpenPlan(plans: readonly Plan[]): OpenPlan {
   const { actions, plans: storage } = usePage().playground;
   const route = useAppState((state) => state.route);
-  const stored = planAt(usePlans().plans, route);
+  const stored = planAt(plans, route);
   const id = stored ? lectureIdOf(stored.scenes) : (route.lecture ?? '');
   const { lecture, unknown } = readLecture(isReadyMade(id) ? '' : id);
   // The address stays a link to the open plan, whichever plan another tab edits.
@@ -73,7 +72,7 @@ export function useOpenPlan(): OpenPlan {
     rename: (name) => edit(() => ({ name })),
     remove: () => {
       if (stored !== undefined) deletePlan(storage, stored.id);
-      open(readPlans(storage)[0]);
+      open(shownPlans(storage)[0]);
     },
   };
 }
