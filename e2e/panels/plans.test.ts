@@ -70,11 +70,13 @@ test(
 test('the planner says that a full storage has refused a plan', FRESH_BROWSER, async ({ page }) => {
   const { card, scenes, click } = plannerOf(page);
   await page.goto(TEACHERS);
-  await page.evaluate(() => {
-    Storage.prototype.setItem = () => {
-      throw new DOMException('full', 'QuotaExceededError');
-    };
-  });
+  await expect(card).toContainText('Your plan is empty.');
+  for (const worker of page.workers())
+    await worker.evaluate(() => {
+      IDBObjectStore.prototype.put = () => {
+        throw new DOMException('full', 'QuotaExceededError');
+      };
+    });
   await click('Add');
   await expect(scenes).toHaveCount(1);
   await expect(card.getByRole('alert')).toContainText('storage is full or blocked');
@@ -103,3 +105,53 @@ test('the planner finds a run that another tab renames', FRESH_BROWSER, async ({
   await expect(card.getByRole('option', { name: /^Monday/ })).toHaveCount(0);
   await expect(card.getByRole('alert')).toHaveCount(0);
 });
+
+test('the planner takes over the plans of an earlier release', FRESH_BROWSER, async ({ page }) => {
+  const { scenes, name } = plannerOf(page);
+  const key = 'etcd-playground.plans.1';
+  const plan = { id: '7', name: 'Week 1', scenes: ['quorum', 'locks'], editedAt: 5, replaces: [] };
+  await page.goto('?page=course');
+  await page.evaluate((entry) => localStorage.setItem(entry.key, entry.text), {
+    key,
+    text: JSON.stringify({ 7: plan }),
+  });
+  await page.getByRole('link', { name: 'For teachers' }).click();
+  await expect(name).toHaveValue('Week 1');
+  expect(await page.evaluate((item) => localStorage.getItem(item), key)).toBeNull();
+  await page.goto(TEACHERS);
+  await expect(name).toHaveValue('Week 1');
+  await expect(scenes).toHaveCount(2);
+});
+
+test(
+  'the planner marks a plan that was edited on both computers',
+  FRESH_BROWSER,
+  async ({ page, browser, baseURL }) => {
+    const profile = await browser.newContext({ ...(baseURL && { baseURL }) });
+    const laptop = await profile.newPage();
+    const [office, hall] = [plannerOf(page), plannerOf(laptop)];
+    const move = async (): Promise<void> => {
+      const download = page.waitForEvent('download');
+      await office.click('Save named runs');
+      await hall.card.locator('input[type=file]').setInputFiles(await (await download).path());
+    };
+    await Promise.all([page.goto(TEACHERS), laptop.goto(TEACHERS)]);
+    await office.click('Add');
+    await office.name.fill('Week 1');
+    await move();
+    await expect(laptop.getByRole('dialog')).toContainText('Added the lecture plan “Week 1”');
+    await laptop.keyboard.press('Escape');
+    await hall.click('Add example');
+    await office.click('Add');
+    await move();
+    await expect(laptop.getByRole('dialog')).toContainText('“Week 1” was edited on both computers');
+    await laptop.keyboard.press('Escape');
+    await expect(hall.list.getByRole('option')).toHaveText([
+      'Week 1 · 2 scenes',
+      /^Week 1 \(.+\) · 2 scenes · edited on both computers$/,
+    ]);
+    await hall.list.selectOption({ index: 1 });
+    await expect(hall.card).toContainText('This plan was edited on both computers.');
+    await profile.close();
+  },
+);

@@ -6,6 +6,7 @@ import { defaultRunOptions, newRunSpec, runToFile } from '../support/engine.ts';
 import { etcdctlAt } from '../support/paused-link.ts';
 import { expect, test } from '../support/playground.ts';
 import { RunsTab, sharedFile } from '../support/runs-tab.ts';
+import { FRESH_BROWSER } from '../support/shared-tab.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const asFile = (name: string, text: string) => ({
@@ -117,33 +118,138 @@ test('saving named runs warns about credentials first', async ({ page, playgroun
   expect((await download(page, 'Save anyway')).buffer.toString()).toContain('root:secret');
 });
 
-test('a demo that was improved elsewhere takes over its name', async ({ page, playground }) => {
-  const spec = newRunSpec(1, defaultRunOptions());
-  const version = (day: number) =>
-    runToFile(spec, {
-      head: undefined,
-      view: {},
-      name: 'Demo',
-      bookmarks: [{ at: 0, name: `Day ${day}` }],
-      version: { id: 'demo', editedAt: Date.UTC(2026, 5, day, 12) },
-    });
-  const tab = new RunsTab(page);
-  await playground.open();
-  await tab.openFile('a.json', version(10));
-  await expect(page).toHaveTitle(/Demo/);
-  await tab.openFile('b.json', version(20));
-  await expect(page.getByText('“Demo” is now the newer version.').first()).toBeVisible();
+/** Bookmarks the open run, and returns the backup with that edit. */
+async function editAndSave(tab: RunsTab, bookmark: string) {
+  await tab.playground.timeline.focus();
+  await tab.playground.bookmark(bookmark);
   await tab.showRuns();
-  await pick(page, [asFile('a.json', version(10)), asFile('c.json', version(15))]);
-  const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Added 1 run. 1 run was already here.');
-  await expect(dialog).toContainText(/is kept as “Demo \(2026-06-1\d /);
-  // The report comes before the new row, which would take the place of the first one.
-  const dated = tab.rows.filter({ hasText: 'Demo (2026' });
-  await expect(dated).toHaveCount(2);
-  const earlier = dated.first();
-  await earlier.getByRole('textbox').fill('Demo');
-  await earlier.getByRole('textbox').press('Enter');
-  await expect(earlier).toContainText('Another run is already called “Demo”.');
-  expect(await axeViolations(page)).toEqual([]);
-});
+  const file = await download(tab.page, 'Save named runs');
+  await tab.page.keyboard.press('Escape');
+  return file;
+}
+
+async function recordDemo(page: Page): Promise<RunsTab> {
+  const tab = new RunsTab(page);
+  await tab.playground.open();
+  await tab.openFile('start.json', sharedFile(1));
+  await expect.poll(() => tab.playground.seconds()).toBe(5);
+  await nameRun(tab, 'Demo');
+  return tab;
+}
+
+async function savedBookmarks(page: Page): Promise<readonly string[]> {
+  return (await download(page, 'Save named runs')).buffer.toString().match(/Mark \w+/g) ?? [];
+}
+
+test(
+  'an old copy stays under its run, and one click returns to it',
+  FRESH_BROWSER,
+  async ({ page }) => {
+    const tab = await recordDemo(page);
+    const old = await editAndSave(tab, 'Mark one');
+    await tab.put('later');
+    await editAndSave(tab, 'Mark two');
+    await tab.showRuns();
+    await pick(page, [old]);
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText('“Demo” is unchanged. The file’s old copy is kept');
+    await tab.ownRow.getByText('1 earlier version').click();
+    await expect(tab.ownRow.getByRole('listitem').getByRole('button')).toHaveText([
+      'Return to this version',
+      'Open',
+      'Delete',
+    ]);
+    expect(await axeViolations(page)).toEqual([]);
+    await button(page, 'Return to this version').click();
+    await expect(dialog.getByText('This is now the current version.')).toBeFocused();
+    expect(await savedBookmarks(page)).toEqual(['Mark one']);
+
+    const version = dialog.locator('details').getByRole('listitem');
+    await version.getByRole('button', { name: 'Open' }).click();
+    await expect(page).toHaveTitle(/Demo \(/);
+    await tab.showRuns();
+    await expect(tab.ownRow).toContainText('This is an earlier version of “Demo”.');
+    await dialog.getByText('1 earlier version').click();
+    await version.getByRole('button', { name: 'Delete' }).click();
+    await button(page, 'Delete version').click();
+    await expect(dialog).not.toContainText('earlier version');
+    expect(await savedBookmarks(page)).toEqual(['Mark one']);
+  },
+);
+
+test(
+  'a demo that was edited on both computers is listed twice until one is chosen',
+  FRESH_BROWSER,
+  async ({ page, browser, baseURL }) => {
+    const office = await recordDemo(page);
+    const first = await editAndSave(office, 'Mark one');
+    const profile = await browser.newContext({ ...(baseURL && { baseURL }) });
+    const hall = new RunsTab(await profile.newPage());
+    await hall.playground.open();
+    await hall.showRuns();
+    await pick(hall.page, [first]);
+    await hall.rows.filter({ hasText: 'Demo' }).getByRole('button', { name: 'Open' }).click();
+    await expect(hall.page).toHaveTitle(/Demo/);
+    await hall.put('hall');
+    const fromHall = await editAndSave(hall, 'Mark hall');
+    await office.put('office');
+    await editAndSave(office, 'Mark office');
+
+    await office.showRuns();
+    await pick(page, [fromHall]);
+    await expect(page.getByRole('dialog')).toContainText(
+      '“Demo” was edited on both computers. Plans play this browser’s version.',
+    );
+    const separate = office.rows.filter({ hasText: 'Demo (' });
+    await expect(separate).toContainText(/edited on both computers.*Plans play “Demo”/);
+    await separate.getByRole('textbox').fill('Demo');
+    await separate.getByRole('textbox').press('Enter');
+    await expect(separate).toContainText('Another run is already called “Demo”.');
+    expect(await axeViolations(page)).toEqual([]);
+    const planner = await page.context().newPage();
+    await planner.goto('?page=course/teachers');
+    await expect(planner.getByLabel('Run to add').getByRole('option')).toHaveText([
+      /^Demo \(5 min/,
+    ]);
+    await planner.close();
+
+    await button(page, 'Use this version instead').click();
+    await expect(office.ownRow).toContainText('1 earlier version');
+    await expect(page.getByRole('dialog')).not.toContainText('both computers');
+    const settled = await download(page, 'Save named runs');
+    await hall.showRuns();
+    await pick(hall.page, [settled]);
+    await expect(hall.page.getByRole('dialog')).toContainText(/Added 1 run|already here/);
+    for (const tab of [office, hall])
+      expect(await savedBookmarks(tab.page)).toEqual(['Mark one', 'Mark hall']);
+    await profile.close();
+  },
+);
+
+test(
+  'a backup that three tabs restore at once adds each run once',
+  FRESH_BROWSER,
+  async ({ page, browser, baseURL }) => {
+    const office = await recordDemo(page);
+    await office.openFile('other.json', sharedFile(2));
+    await expect(office.playground.runLine).toContainText('seed 2 ');
+    await nameRun(office, 'Demo two');
+    const file = await editAndSave(office, 'Mark one');
+    const profile = await browser.newContext({ ...(baseURL && { baseURL }) });
+    const tabs: RunsTab[] = [];
+    while (tabs.length < 3) {
+      const tab = new RunsTab(await profile.newPage());
+      await tab.playground.open();
+      await tab.showRuns();
+      tabs.push(tab);
+    }
+    const dialogs = tabs.map((tab) => tab.page.getByRole('dialog'));
+    await Promise.all(dialogs.map((each) => each.locator('input[type=file]').setInputFiles(file)));
+    for (const dialog of dialogs) await expect(dialog).toContainText(/Added \d|already here/);
+    for (const { rows } of tabs) {
+      await expect(rows.filter({ hasText: 'Demo' })).toHaveCount(2);
+      await expect(rows.filter({ hasText: 'earlier version' })).toHaveCount(0);
+    }
+    await profile.close();
+  },
+);

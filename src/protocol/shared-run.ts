@@ -129,6 +129,7 @@ export interface RunChange {
   readonly other: string;
 }
 
+/** Returns true for the changes after which the user has two versions to choose from. */
 export const isEditedOnBoth = ({ type }: RunChange): boolean =>
   type === 'file-plays' || type === 'stored-plays';
 

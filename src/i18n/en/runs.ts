@@ -73,7 +73,7 @@ export const englishRuns = defineNamespace('runs', {
     earlier: (current: string): string =>
       `This is an earlier version of “${current}”. Plans do not play it, and backups leave it out. If you change it, it becomes a separate edit.`,
     separate: (current: string): string =>
-      `This run was edited on both computers, or from an earlier version. Plans play “${current}”, which was edited last. To keep that one, delete this version or give it its own name.`,
+      `This run was edited on both computers, or from an earlier version. Plans play “${current}”, which was edited last. You can use this version instead, delete it, or rename it to keep both.`,
     use: { earlier: 'Return to this version', separate: 'Use this version instead' },
     returned: 'This is now the current version. The one that it replaced is an earlier version.',
     confirm: 'Delete this version? The run’s other versions stay. You cannot undo this.',

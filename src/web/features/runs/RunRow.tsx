@@ -130,10 +130,15 @@ export function RunRow(props: RunRowProps): JSX.Element {
       <Stack gap={2} id={id} className="saved-run-text">
         <RunDescription run={run} />
       </Stack>
-      <Row align="end" wrap={run.isUnchangedLesson === true || !onRename} role="group" aria-labelledby={id}>
+      <Row
+        align="end"
+        wrap={run.isUnchangedLesson === true || !onRename}
+        role="group"
+        aria-labelledby={id}
+      >
         {!onRename ? (
- returnButton
-) : run.isUnchangedLesson ? (
+          returnButton
+        ) : run.isUnchangedLesson ? (
           <LessonLinkOffer />
         ) : (
           <NameField

@@ -157,10 +157,13 @@ it.each([
 });
 
 it('names the plans that use a run before deleting it or clearing its name', async () => {
-  const { sent } = await showRuns([RUN], [
-    { id: '1', name: 'Week 1', scenes: ['run:Staging'], editedAt: 0 },
-    { id: '2', name: 'Week 2', scenes: ['quorum'], editedAt: 0 },
-  ]);
+  const { sent } = await showRuns(
+    [RUN],
+    [
+      { id: '1', name: 'Week 1', scenes: ['run:Staging'], editedAt: 0 },
+      { id: '2', name: 'Week 2', scenes: ['quorum'], editedAt: 0 },
+    ],
+  );
   const warning = 'This run is used by the lecture plan “Week 1”.';
   await click(englishRuns.delete);
   expect(document.body.textContent).toContain(`${warning} ${englishRuns.confirm}`);

@@ -152,7 +152,11 @@ export function RunsDialog(): JSX.Element {
             key={keyOf(run)}
             run={run}
             plans={plans}
-            hasSuccessor={runs?.some(({ standing }) => standing?.type === 'separate' && standing.current === run.name) === true}
+            hasSuccessor={
+              runs?.some(
+                ({ standing }) => standing?.type === 'separate' && standing.current === run.name,
+              ) === true
+            }
             result={resultOf(run)}
             onRename={(name) => rename(run, name)}
             onDelete={(version, row) => remove(run, version, row)}

@@ -2,7 +2,7 @@
 
 import { decodeLeniently } from '#base/files/encoding.ts';
 import { FILE_BYTES_MAX } from '#base/files/read-error.ts';
-import type { AddedRuns, OnRunProgress } from '#protocol/shared-run.ts';
+import { isEditedOnBoth, type AddedRuns, type OnRunProgress } from '#protocol/shared-run.ts';
 import type { ActionContext } from '#web/store/actions/action-context.ts';
 
 const HEAD_BYTES = 1024;
@@ -37,7 +37,10 @@ export async function addRunFiles(
         added: (runs?.added ?? 0) + more.added,
         known: (runs?.known ?? 0) + more.known,
         failed: [...(runs?.failed ?? []), ...more.failed],
-        changes: [...(runs?.changes ?? []), ...(more.changes ?? [])],
+        // A lecture has room only for the first few.
+        changes: [...(runs?.changes ?? []), ...(more.changes ?? [])].toSorted(
+          (a, b) => Number(isEditedOnBoth(b)) - Number(isEditedOnBoth(a)),
+        ),
         plans: [...(runs?.plans ?? []), ...(more.plans ?? [])],
       };
   }

@@ -17,7 +17,7 @@ import { placeIn, type Lecture, type LessonPosition } from '#protocol/course/lec
 import type { Notice } from '#protocol/controller.ts';
 import { isRunLesson } from '#protocol/course/run-scene.ts';
 import type { LessonSummary } from '#protocol/lesson.ts';
-import { isEditedOnBoth, type AddedRuns } from '#protocol/shared-run.ts';
+import type { AddedRuns } from '#protocol/shared-run.ts';
 import {
   COURSE_LESSONS,
   currentLessonName,
@@ -248,7 +248,6 @@ export function lessonActions(tools: ActionContext) {
         if (runs?.added || runs?.plans?.length) env.persistStorage?.();
         const { lesson, lessonOpening, notices } = store.getState();
         const news: Notice[] = (runs?.changes ?? [])
-          .toSorted((a, b) => Number(isEditedOnBoth(b)) - Number(isEditedOnBoth(a)))
           .slice(0, NAME_NOTICES_MAX)
           .map((change) => ({ type: 'run-named', change }));
         if (runs?.plans?.length)

@@ -262,7 +262,12 @@ export function pageActions(tools: ActionContext) {
       deletePreferences(env.storage);
       writeProgress(env.storage, NO_PROGRESS);
       plans.forget();
-      send(Promise.all([env.controller.deleteStored().finally(plans.announce), env.deleteSiteData?.()]));
+      send(
+        Promise.all([
+          env.controller.deleteStored().finally(plans.announce),
+          env.deleteSiteData?.(),
+        ]),
+      );
     },
   };
 }

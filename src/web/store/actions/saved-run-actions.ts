@@ -37,7 +37,11 @@ export function savedRunActions(tools: ActionContext) {
       return plans.changing(() => env.controller.renameRun(id, name));
     },
     /** Resolves to false if the version has been deleted. */
-    returnToVersion: (id: string) => plans.changing(() => env.controller.returnToVersion(id)),
+    returnToVersion: (id: string) => {
+      // The report of a file says which version plans play.
+      store.setState({ addedRuns: undefined });
+      return plans.changing(() => env.controller.returnToVersion(id));
+    },
     /** Rejects if another tab has opened the run since it was listed. */
     deleteRun: async (id: string) => {
       await plans.changing(() => env.controller.deleteRun(id));
@@ -45,6 +49,7 @@ export function savedRunActions(tools: ActionContext) {
       if (runs.some((run) => run.id === id && run.openIn === 'other-tab'))
         throw new Error(`run ${id} is open in another tab`);
     },
-    deleteUnnamedRuns: (ids: readonly string[]) => plans.changing(() => env.controller.deleteUnnamedRuns(ids)),
+    deleteUnnamedRuns: (ids: readonly string[]) =>
+      plans.changing(() => env.controller.deleteUnnamedRuns(ids)),
   };
 }

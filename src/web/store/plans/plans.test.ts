@@ -11,7 +11,10 @@ import { PATIENCE, testPlayground } from '#web/store/testing/test-playground.ts'
 const KEY = 'etcd-playground.plans.1';
 const RELEASED = '{"7":{"id":"7","name":"A","scenes":["run:Demo"],"editedAt":5,"replaces":[4]}}';
 
-async function openTab(env: Parameters<typeof testPlayground>[0] = {}, storage = new FakeStorage()) {
+async function openTab(
+  env: Parameters<typeof testPlayground>[0] = {},
+  storage = new FakeStorage(),
+) {
   const tab = new TestTab(storage, {});
   const controller = createController(tab.environment);
   const { store, actions, plans, stored } = testPlayground({ ...env, controller });

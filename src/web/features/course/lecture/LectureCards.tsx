@@ -165,7 +165,11 @@ export function Planner(): JSX.Element {
     <Card ref={card} as="section" padding="normal" aria-label={planner.title} aria-busy={!plans}>
       <h2>{planner.title}</h2>
       <p>{planner.about}</p>
-      {plans ? <PlanEditor plans={plans} card={card} /> : <p className="quiet">{planner.loading}</p>}
+      {plans ? (
+        <PlanEditor plans={plans} card={card} />
+      ) : (
+        <p className="quiet">{planner.loading}</p>
+      )}
     </Card>
   );
 }

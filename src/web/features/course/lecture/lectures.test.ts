@@ -223,5 +223,8 @@ it('follows a run that is renamed while its plan is presented', async () => {
   await vi.waitFor(() => expect(plans.store.getState().listed).toEqual([plan]), PATIENCE);
   controller.listPlans = async () => [{ ...plan, scenes: ['quorum', 'run:Failover'] }];
   plans.invalidate();
-  await vi.waitFor(() => expect(store.getState().lecture?.id).toBe('quorum.run:Failover'), PATIENCE);
+  await vi.waitFor(
+    () => expect(store.getState().lecture?.id).toBe('quorum.run:Failover'),
+    PATIENCE,
+  );
 });
