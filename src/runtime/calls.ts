@@ -7,7 +7,7 @@ import { explainer } from '#runtime/controller/explainer.ts';
 import { lessonControls } from '#runtime/course/controls.ts';
 import { lookups } from '#runtime/controller/lookups.ts';
 import { externalControls } from '#runtime/controller/external-controls.ts';
-import { planControls } from '#runtime/plans/controls.ts';
+import { planControls } from '#runtime/controller/plan-controls.ts';
 import { runControls } from '#runtime/controller/run-controls.ts';
 import { savedRunControls } from '#runtime/controller/saved-run-controls.ts';
 import type { Session } from '#runtime/controller/session.ts';

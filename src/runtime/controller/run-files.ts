@@ -1,8 +1,8 @@
 /** Moves runs between files and storage. A file never overwrites a run, or adds a second copy. */
 
 import type { Session } from '#runtime/controller/session.ts';
-import { plansOf } from '#runtime/plans/controls.ts';
-import { withRunIds, type Scene, type StoredPlan } from '#runtime/plans/stored-plan.ts';
+import { plansOf } from '#runtime/controller/plan-controls.ts';
+import { withRunIds, type Scene, type StoredPlan } from '#runtime/run/stored-plan.ts';
 import { arrangeRuns, type ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import type { ListedRun } from '#runtime/run/retention.ts';
 import { hasRealData } from '#runtime/run/run-details.ts';

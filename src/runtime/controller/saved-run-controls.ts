@@ -3,7 +3,7 @@
 import { groupBy } from '#base/group-by.ts';
 import { deleteVersions, renameStored, returnTo } from '#runtime/controller/run-edits.ts';
 import type { Session } from '#runtime/controller/session.ts';
-import { plansOf } from '#runtime/plans/controls.ts';
+import { plansOf } from '#runtime/controller/plan-controls.ts';
 import type { ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import { editedAtOf, versionOf } from '#runtime/run/run-version.ts';
 import {

@@ -1,6 +1,6 @@
 /** Applies the model of versions (version.ts) to a file's plans. */
 
-import { hasSameScenes, type StoredPlan } from '#runtime/plans/stored-plan.ts';
+import { hasSameScenes, type StoredPlan } from '#runtime/run/stored-plan.ts';
 import {
   edited,
   hashId,

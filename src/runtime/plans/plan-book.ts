@@ -18,7 +18,7 @@ import {
   type RunScene,
   type Scene,
   type StoredPlan,
-} from '#runtime/plans/stored-plan.ts';
+} from '#runtime/run/stored-plan.ts';
 import { currentRuns, type ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import type { RunLibrary } from '#runtime/run/library.ts';
 import { edited, merged, standingsOf } from '#runtime/run/version.ts';

@@ -4,7 +4,7 @@
  * no list.
  */
 
-import type { StoredPlan } from '#runtime/plans/stored-plan.ts';
+import type { StoredPlan } from '#runtime/run/stored-plan.ts';
 import { arrangeRuns, type ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import {
   claimRun,

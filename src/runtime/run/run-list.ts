@@ -10,7 +10,7 @@
 
 import { EMPTY_BYTES, fromUtf8, utf8, type Bytes } from '#base/bytes.ts';
 import { asSerializable, decodeAs, encodePlain } from '#base/serializable.ts';
-import type { StoredPlan } from '#runtime/plans/stored-plan.ts';
+import type { StoredPlan } from '#runtime/run/stored-plan.ts';
 import type { ArrangedRun } from '#runtime/run/arrange-runs.ts';
 import type { ListedRun, RunSummary } from '#runtime/run/retention.ts';
 import { editedAtOf, type Naming } from '#runtime/run/run-version.ts';

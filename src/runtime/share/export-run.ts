@@ -26,7 +26,7 @@ import { branchesOf, sensitiveIn, withoutUndone } from '#runtime/share/whole-run
 import { bookmarksToLink } from '#runtime/share/shared-bookmarks.ts';
 import { encodeRunSpec, type RunSpec } from '#sim/commands/spec.ts';
 import { encodeLinkText } from '#runtime/share/link-text.ts';
-import type { StoredPlan } from '#runtime/plans/stored-plan.ts';
+import type { StoredPlan } from '#runtime/run/stored-plan.ts';
 import { LINK_CHARACTERS_MAX, VIEW_VALUE_MAX, type SharedRun } from '#protocol/shared-run.ts';
 
 export const RUN_PARAM = 'run=';

@@ -28,7 +28,7 @@ import { BREAKPOINTS_MAX, CONDITION_MAX } from '#runtime/playback/breakpoints.ts
 import { parsePredicate } from '#terminal/predicate/predicate-parser.ts';
 import { EVENT_KINDS } from '#sim/conditions/moment-events.ts';
 import { textStart } from '#base/text/shorten.ts';
-import { readPlan, type StoredPlan } from '#runtime/plans/stored-plan.ts';
+import { readPlan, type StoredPlan } from '#runtime/run/stored-plan.ts';
 import { dateSchema, editsSchema, idSchema } from '#runtime/run/version-schema.ts';
 import { RUN_NAME_MAX } from '#protocol/saved-runs.ts';
 import { inflate } from '#runtime/share/inflate.ts';
