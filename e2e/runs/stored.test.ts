@@ -66,10 +66,12 @@ test.describe('the stored cluster', () => {
     const answered = async (): Promise<number> =>
       ((await playground.output.textContent()) ?? '').match(/OK/g)?.length ?? 0;
     for (let round = 1; round <= 3; round++) {
+      // The put that was running at the last reload has printed its result since.
+      const earlier = await answered();
       await page.getByLabel('Speed').selectOption('fastest');
       await playground.type(`for i in $(seq 1 2000); do etcdctl put r${String(round)}/k$i v; done`);
       await expect.poll(answered, { timeout: 60_000 }).toBeGreaterThan(30 * round);
-      const oks = await answered();
+      const oks = (await answered()) - earlier;
       await page.reload();
       await expect(page.getByText('Your run was restored')).toBeVisible();
       await playground.openPanel('Terminal');
