@@ -36,7 +36,7 @@ async function expectEachStepToEnd(file: string, sliceMillis: number): Promise<v
 
 describe.each(SLICES)('with slices of %i ms', (sliceMillis) => {
   it('ends a step whose last command is a partition', () =>
-    expectEachStepToEnd('testdata/lessons/ends-after-a-partition.play', sliceMillis));
+    expectEachStepToEnd('src/runtime/course/testdata/ends-after-a-partition.play', sliceMillis));
 
   it.each(sampleEvery(100, FILES))('ends each step of %s', (file) =>
     expectEachStepToEnd(file, sliceMillis),
