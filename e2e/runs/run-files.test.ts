@@ -219,7 +219,7 @@ test(
     const settled = await download(page, 'Save named runs');
     await hall.showRuns();
     await pick(hall.page, [settled]);
-    await expect(hall.page.getByRole('dialog')).toContainText(/Added 1 run|already here/);
+    await expect(hall.page.getByRole('dialog')).toContainText(/Added .*1 run|already here/);
     for (const tab of [office, hall])
       expect(await savedBookmarks(tab.page)).toEqual(['Mark one', 'Mark hall']);
     await profile.close();

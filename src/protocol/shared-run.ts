@@ -110,6 +110,7 @@ export interface RunNotAdded {
  * - `earlier`: it is an earlier version, and is kept under that run
  * - `known`: it is that run, which the file calls `other`
  * - `taken`: it is a different run with the same name, and is listed as `other`
+ * - `displaced`: plans have switched to it from a run with the same name, which is now `other`
  * - `file-plays`, `stored-plays`: the run was edited on both computers. Plans play the file's or
  *   the stored version, and the other one is listed as `other`.
  *
@@ -122,6 +123,7 @@ export interface RunChange {
     | 'earlier'
     | 'known'
     | 'taken'
+    | 'displaced'
     | 'file-plays'
     | 'stored-plays'
     | 'separate';
@@ -144,6 +146,8 @@ export type OnRunProgress = (progress: RunProgress) => void;
 /** The result of storing the runs of one or more files. */
 export interface AddedRuns {
   readonly added: number;
+  /** The number of new versions of stored runs, which `added` leaves out. Omitted if it is 0. */
+  readonly versions?: number;
   /** The number of runs that were already stored. */
   readonly known: number;
   readonly failed: readonly RunNotAdded[];

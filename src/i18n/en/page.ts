@@ -77,6 +77,8 @@ const RUN_CHANGES: Record<RunChange['type'], (name: string, other: string) => st
     `${other} is now the newer version${name === other ? '' : `, called ${name}`}. Yours is kept as an earlier version.`,
   earlier: (name) => `${name} is unchanged. The file’s old copy is kept as an earlier version.`,
   taken: (name, other) => `Two different runs are called ${name}, so one is listed as ${other}.`,
+  displaced: (name, other) =>
+    `The file’s plan plays a different run called ${name}, so yours is now listed as ${other}.`,
   renamed: (name, other) => `${other} is now called ${name}, as in the file.`,
   known: (name, other) => `The file’s ${other} is already here as ${name}.`,
   'file-plays': (name, other) =>

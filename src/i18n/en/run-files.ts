@@ -33,9 +33,11 @@ export const englishRunFiles = defineNamespace('run-files', {
       `“${name}” contains keys and values from a real cluster.`,
   },
   notEncrypted: 'The file is not encrypted. Anyone who receives it can read this data.',
-  added: (added: number, known: number, failed: number): string =>
+  added: (added: number, known: number, failed: number, versions: number): string =>
     [
-      added === 0 ? 'No runs were added.' : `Added ${runs(added)}.`,
+      ...(added + versions === 0 ? ['No runs were added.'] : []),
+      ...(added === 0 ? [] : [`Added ${runs(added)}.`]),
+      ...(versions === 0 ? [] : [`Added another version of ${runs(versions)}.`]),
       ...(known === 0 ? [] : [`${runs(known)} ${known === 1 ? 'was' : 'were'} already here.`]),
       ...(failed === 0 ? [] : [`${failed} could not be added.`]),
     ].join(' '),
@@ -48,7 +50,7 @@ export const englishRunFiles = defineNamespace('run-files', {
     earlier: (plan: string): string =>
       `The lecture plan “${plan}” is unchanged, because the file has an old copy of it.`,
     forked: (plan: string, copy: string): string =>
-      `The lecture plan “${plan}” was edited on both computers. Both versions are on the teachers’ page, and “${copy}” was edited first.`,
+      `The lecture plan “${plan}” was edited on both computers. Both versions are on the teachers’ page, and “${copy}” has the earlier date.`,
     unsaved: (plan: string): string =>
       `The lecture plan “${plan}” is only in this tab, because the browser’s storage is full or blocked.`,
   },

@@ -30,6 +30,8 @@ const RUN_CHANGES: Record<RunChange['type'], (name: string, other: string) => st
     `${other}已更新为较新的版本${name === other ? '' : `，并改名为${name}`}。你原来的版本保留在历史版本中。`,
   earlier: (name) => `${name}保持不变。文件中的是旧副本，已保留在历史版本中。`,
   taken: (name, other) => `有两个不同的运行都叫${name}，其中一个列为${other}。`,
+  displaced: (name, other) =>
+    `文件中的教案使用另一个名为${name}的运行，因此你原有的运行现在列为${other}。`,
   renamed: (name, other) => `${other}已按文件改名为${name}。`,
   known: (name, other) => `文件中的${other}已存在，名为${name}。`,
   'file-plays': (name, other) =>

@@ -25,9 +25,11 @@ export const messages: typeof englishRunFiles = {
     'real-data': (name) => `“${name}”包含来自真实集群的键和值。`,
   },
   notEncrypted: '文件未加密，任何收到的人都能读取这些数据。',
-  added: (added, known, failed) =>
+  added: (added, known, failed, versions) =>
     [
-      added === 0 ? '没有添加任何运行。' : `已添加 ${added} 个运行。`,
+      added + versions === 0 ? '没有添加任何运行。' : '',
+      added === 0 ? '' : `已添加 ${added} 个运行。`,
+      versions === 0 ? '' : `已为 ${versions} 个运行添加了另一个版本。`,
       known === 0 ? '' : `${known} 个运行已存在。`,
       failed === 0 ? '' : `${failed} 个未能添加。`,
     ].join(''),
@@ -39,7 +41,7 @@ export const messages: typeof englishRunFiles = {
     updated: (plan) => `教案“${plan}”已更新为文件中较新的版本。`,
     earlier: (plan) => `文件中的是旧副本，教案“${plan}”保持不变。`,
     forked: (plan, copy) =>
-      `教案“${plan}”在两台电脑上都被修改过。两个版本都在教师页面中，其中“${copy}”修改得较早。`,
+      `教案“${plan}”在两台电脑上都被修改过。两个版本都在教师页面中，其中“${copy}”的日期较早。`,
     unsaved: (plan) => `浏览器的存储空间已满或被禁用，教案“${plan}”仅存在于此标签页中。`,
   },
   reasons: {

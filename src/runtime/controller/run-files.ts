@@ -190,7 +190,10 @@ export function addRuns(
   const store = async (): Promise<AddedRuns> => {
     const { library, saver } = session.keeper;
     const placer = await runPlacer(session);
-    const add = async (run: GivenRun): Promise<'added' | 'known' | 'real-data' | 'not-stored'> => {
+    const counts = { added: 0, known: 0, versions: 0 };
+    const add = async (
+      run: GivenRun,
+    ): Promise<keyof typeof counts | 'real-data' | 'not-stored'> => {
       const placement = await placer?.place(run);
       const stored = importToStored(run.contents);
       const twin = placement?.twin?.id;
@@ -200,13 +203,13 @@ export function addRuns(
       const id =
         twin ?? (await library.add(stored, { type: 'file', title }, naming ?? run.version, naming));
       await placer?.commit(run, id, placement);
-      return twin === undefined ? 'added' : 'known';
+      if (twin !== undefined) return 'known';
+      return placer?.hadVersionOf(run) === true ? 'versions' : 'added';
     };
-    const counts = { added: 0, known: 0 };
     for (const [done, run] of inPlacingOrder(file).entries()) {
       onProgress?.({ done, total: file.length });
       const result = await add(run).catch(() => 'not-stored' as const);
-      if (result === 'added' || result === 'known') counts[result]++;
+      if (result !== 'real-data' && result !== 'not-stored') counts[result]++;
       else failed.push({ name: labelOf(run.name), reason: result });
     }
     const effects = await finishRestore(session, placer, file, plans ?? []);
@@ -214,7 +217,8 @@ export function addRuns(
     const successor = placer?.successorOf(saver?.summary.id);
     if (successor !== undefined) await session.runs.switchTo(successor);
     await session.loop.push();
-    return { ...counts, failed, ...effects };
+    const { added, known, versions } = counts;
+    return { added, known, ...(versions > 0 && { versions }), failed, ...effects };
   };
   return exclusively(session, () => session.ask(store));
 }

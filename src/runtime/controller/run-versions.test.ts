@@ -260,7 +260,10 @@ describe('a plan', () => {
     await office.delete('Vote');
     await office.record('Vote', 'New');
     await hall.rename('Demo', 'Vote');
-    expect((await hall.open(await office.backup())).plans).toMatchObject([{ type: 'updated' }]);
+    expect(await hall.open(await office.backup())).toMatchObject({
+      plans: [{ type: 'updated' }],
+      changes: [{ type: 'displaced', name: 'Vote', other: 'Vote (2)' }],
+    });
     for (const computer of [office, hall])
       expect([await computer.lecture(), await computer.steps('Vote')]).toEqual([['New'], 'New']);
     expect(await hall.steps('Vote (2)')).toBe('Monday');
@@ -343,7 +346,9 @@ it('stays at four runs that are edited and moved there and back', async () => {
     [office, hall],
   ] as const) {
     for (const name of names) await from.edit('More', name);
-    await to.open(await from.backup());
+    const isNew = (await to.names()).length === 1;
+    const counts = isNew ? { added: 3, versions: 1 } : { added: 0, versions: 4 };
+    expect(await to.open(await from.backup())).toMatchObject(counts);
     expect(await to.names()).toEqual(names);
   }
 });

@@ -67,6 +67,11 @@ export class RunPlacer {
     if (row) this.#runs = arrangeRuns([row, ...this.#runs.filter((each) => each.id !== id)]);
   }
 
+  /** Returns whether the browser had any version of a file's run. */
+  hadVersionOf({ name, version }: GivenRun): boolean {
+    return name !== '' && this.#before.some((each) => each.version.id === version.id);
+  }
+
   /** Returns the ID that a file's run has in this browser. */
   identityOf(run: GivenRun): string {
     const id = this.#placed.get(run);
@@ -85,6 +90,9 @@ export class RunPlacer {
       const placed = this.#runs.find((each) => each.id === id);
       return (placed && changeOf(run, placed, this.#before, this.#runs)) ?? [];
     });
+    for (const { name: other, givenName: name } of names.values())
+      if (name !== undefined && this.#runs.some((run) => run.name === other))
+        changes.push({ type: 'displaced', name, other });
     // A file can have both separate edits.
     return [...new Map(changes.map((each) => [`${each.name}\n${each.other}`, each])).values()];
   }

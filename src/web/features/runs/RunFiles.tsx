@@ -121,7 +121,8 @@ export function RunFiles({ showsResult = false }: RunFilesProps): JSX.Element {
           {saving?.type === 'working' && messages.working}
           {saving?.type === 'saved' &&
             messages.saved(saving.named.count, saving.named.skipped.length, saving.named.planCount)}
-          {added && messages.added(added.added, added.known, added.failed.length)}
+          {added &&
+            messages.added(added.added, added.known, added.failed.length, added.versions ?? 0)}
         </span>
       </Row>
       {adding && <RunsProgress label={messages.restoring} progress={adding} />}

@@ -35,6 +35,7 @@ export async function addRunFiles(
     else
       runs = {
         added: (runs?.added ?? 0) + more.added,
+        versions: (runs?.versions ?? 0) + (more.versions ?? 0),
         known: (runs?.known ?? 0) + more.known,
         failed: [...(runs?.failed ?? []), ...more.failed],
         // A lecture has room only for the first few.
