@@ -245,13 +245,13 @@ describe('opening a file again', () => {
     expect(await fromFiles(page)).toMatchObject([{ id: changed, earlier: [{}] }]);
   });
 
-  it('adds a second run if the file has a note that the first lacks', async () => {
+  it('adds a version if the file has a note that the stored run lacks', async () => {
     const [teacher, page] = [await demo(), await fresh()];
     const restore = async () =>
       page.controller.addRuns('all.json', utf8((await teacher.controller.exportNamedRuns()).file));
     await restore();
     await teacher.controller.setNote('Who wins?');
-    expect(await restore()).toMatchObject({ added: 1, known: 0 });
+    expect(await restore()).toMatchObject({ added: 0, versions: 1, known: 0 });
     expect(await restore()).toMatchObject({ added: 0, known: 1 });
   });
 

@@ -151,7 +151,7 @@ async function finishRestore(
   file: readonly GivenRun[],
   given: readonly StoredPlan[],
 ): Promise<Pick<AddedRuns, 'plans' | 'changes'>> {
-  const book = given.length > 0 ? await plansOf(session) : undefined;
+  const book = given.length > 0 ? plansOf(session) : undefined;
   const idOf = (run: GivenRun): string => placer?.identityOf(run) ?? run.version.id;
   const runs = file.map((run) => ({ run: run.name, id: run.version.id }));
   const ids = new Map(file.map((run) => [run.version.id, idOf(run)]));
@@ -282,7 +282,7 @@ export async function exportNamedRuns(
   session: Session,
   onProgress?: OnRunProgress,
 ): Promise<NamedRunsFile> {
-  const plans = await (await plansOf(session)).export();
+  const plans = await plansOf(session).export();
   const files: string[] = [];
   const sensitive: NamedRunsFile['sensitive'][number][] = [];
   const skipped: NamedRunsFile['skipped'][number][] = [];

@@ -84,16 +84,10 @@ export function savedRunControls(session: Session): SavedRunControls {
     return isRemoved;
   };
 
-  /** Most users have no plans, and need not load their code. */
-  const followRuns = async (named?: string): Promise<void> => {
-    const stored = await keeper.library?.readPlans().catch(() => undefined);
-    if (stored?.size !== 0) await (await plansOf(session)).followRuns(named);
-  };
-
   const rename = async (id: string, name: string): Promise<boolean> => {
-    await followRuns();
+    await plansOf(session).followRuns();
     const isListed = await renameStored(session, id, name);
-    await followRuns(name);
+    await plansOf(session).followRuns(name);
     return isListed;
   };
 
@@ -104,7 +98,7 @@ export function savedRunControls(session: Session): SavedRunControls {
     const listed = (await keeper.library?.list().catch(fail)) ?? [];
     for (const id of new Set([FIRST_RUN, ...listed.map((run) => run.id)]))
       await removeOrReport(id).catch(fail);
-    if (!(await plansOf(session).then((plans) => plans.deleteAll(), fail))) fail();
+    if (!(await plansOf(session).deleteAll())) fail();
     // The user already knows if storage is blocked altogether.
     if (hasFailed && !keeper.isKnownBlocked) updates.tell({ type: 'runs-not-deleted' });
   };
@@ -171,7 +165,7 @@ export function savedRunControls(session: Session): SavedRunControls {
       }),
     deleteRun: (id) =>
       edit(async () => {
-        await followRuns();
+        await plansOf(session).followRuns();
         await deleteVersions(session, id, removeVersion);
         await keeper.refreshName();
         await keeper.library?.prune();
